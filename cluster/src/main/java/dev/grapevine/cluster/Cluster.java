@@ -123,7 +123,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Returns the members that have failed or left, until they return or are forgotten. After a restart, the known members begin as dead. */
     public CompletableFuture<List<ClusterMember>> deadMembers() {
-        return runtime.ask(parts -> parts.member().discovery().dead().stream()
+        return runtime.ask(parts -> parts.member().membership().dead().stream()
                 .map(parts.roster()::describe)
                 .toList());
     }
@@ -159,9 +159,9 @@ public final class Cluster implements AutoCloseable {
                 executor,
                 listener,
                 departure -> sizeOf(departure.member()),
-                (parts, told) -> parts.member().discovery().addListener(new Roster.Departures(parts.roster(), told)),
+                (parts, told) -> parts.member().membership().addListener(new Roster.Departures(parts.roster(), told)),
                 (parts, told) ->
-                        parts.member().discovery().removeListener(new Roster.Departures(parts.roster(), told)));
+                        parts.member().membership().removeListener(new Roster.Departures(parts.roster(), told)));
     }
 
     /**

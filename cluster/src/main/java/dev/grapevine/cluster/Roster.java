@@ -19,12 +19,12 @@ public final class Roster {
     }
 
     public ClusterMember self() {
-        return describe(member.discovery().self());
+        return describe(member.membership().self());
     }
 
     /** The others that are alive. */
     public List<ClusterMember> others() {
-        return member.discovery().alive().stream().map(this::describe).toList();
+        return member.membership().alive().stream().map(this::describe).toList();
     }
 
     ClusterMember describe(NetworkMember known) {

@@ -1,6 +1,7 @@
 package dev.grapevine.cluster;
 
-import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.Connector;
+import dev.grapevine.discovery.KnownMembers;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.Member;
 import dev.grapevine.node.NodeRuntime;
@@ -33,7 +34,8 @@ final class Seeds {
     private final NodeRuntime<?> runtime;
     private final Scheduler loop;
     private final Member member;
-    private final Discovery discovery;
+    private final KnownMembers membership;
+    private final Connector connector;
     private List<Endpoint> names;
     private Scheduler.Timer next = () -> {};
     private int pauses;
@@ -45,8 +47,9 @@ final class Seeds {
         this.runtime = runtime;
         this.loop = runtime.loop();
         this.member = member;
-        this.discovery = member.discovery();
-        discovery.expectSeeds(names.stream().map(Endpoint::toString).toList());
+        this.membership = member.discovery().membership();
+        this.connector = member.discovery().dialling().connector();
+        connector.expectSeeds(names.stream().map(Endpoint::toString).toList());
     }
 
     /** @throws IllegalArgumentException if an address is malformed */
@@ -81,14 +84,14 @@ final class Seeds {
         next = loop.schedule(PAUSE, this::look);
         // A member that is catching up must learn of every seed whether a member runs there.
         boolean isStarting = !member.startFindings().isEmpty();
-        if (!names.isEmpty() && (isStarting || discovery.alive().isEmpty() || pauses++ % PAUSES_IN_COMPANY == 0)) {
+        if (!names.isEmpty() && (isStarting || membership.alive().isEmpty() || pauses++ % PAUSES_IN_COMPANY == 0)) {
             resolve(/* dialsAll= */ isStarting);
         }
     }
 
     private void resolve(boolean dialsAll) {
         List<Endpoint> asked = names;
-        String self = discovery.self().preferredEndpoint();
+        String self = membership.self().preferredEndpoint();
         CompletableFuture<Void> unused = runtime.onControl(() -> addresses(asked, self))
                 .thenAccept(found -> loop.execute(() -> {
                     if (!stopped && asked.equals(names)) {
@@ -120,20 +123,21 @@ final class Seeds {
 
     /** A member that knows other members tries one address each time, since most addresses belong to members that it knows. */
     private void connect(List<String> found, boolean dialsAll) {
-        List<String> known =
-                discovery.alive().stream().map(NetworkMember::preferredEndpoint).toList();
+        List<String> known = membership.alive().stream()
+                .map(NetworkMember::preferredEndpoint)
+                .toList();
         List<String> unknown =
                 found.stream().filter(address -> !known.contains(address)).toList();
         List<String> others = unknown.stream()
-                .filter(address -> !address.equals(discovery.self().preferredEndpoint()))
+                .filter(address -> !address.equals(membership.self().preferredEndpoint()))
                 .toList();
         if (known.isEmpty() || dialsAll) {
-            discovery.connect(unknown);
+            connector.connect(unknown);
         } else if (!others.isEmpty()) {
-            discovery.connect(List.of(others.get(loop.random().nextInt(others.size()))));
+            connector.connect(List.of(others.get(loop.random().nextInt(others.size()))));
         }
         boolean hasNoAddress = found.isEmpty() && known.isEmpty();
-        discovery.expectSeeds(
+        connector.expectSeeds(
                 hasNoAddress ? names.stream().map(Endpoint::toString).toList() : List.of());
     }
 }

@@ -142,12 +142,12 @@ public class GossipMember implements AutoCloseable {
 
     /** The other members that are alive. */
     public final CompletableFuture<List<NetworkMember>> peers() {
-        return runtime.ask(parts -> parts.member().discovery().alive());
+        return runtime.ask(parts -> parts.member().membership().alive());
     }
 
     /** This node as other members see it. */
     public final CompletableFuture<NetworkMember> self() {
-        return runtime.ask(parts -> parts.member().discovery().self());
+        return runtime.ask(parts -> parts.member().membership().self());
     }
 
     /** Registers a listener for members that join, leave or change. It first receives the current members. */

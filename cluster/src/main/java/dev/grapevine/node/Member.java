@@ -9,6 +9,7 @@ import dev.grapevine.data.Scope;
 import dev.grapevine.data.SharedEntries;
 import dev.grapevine.data.WriteRules;
 import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.KnownMembers;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.GossipNode;
@@ -90,7 +91,7 @@ public class Member {
                 ports.snapshots());
         gossip = new GossipNode(discovery.ports(), settings.push(), settings.pull(), discovery::handle);
         messages = new Messages(discovery.ports());
-        discovery.addListener(messages);
+        discovery.membership().addListener(messages);
         gossip.handOn(Extensions.Subject.PROGRAMS, messages::receive);
         revalidation = new IdentityRevalidation(ports.scheduler(), identities, comm, discovery, gossip);
     }
@@ -101,7 +102,7 @@ public class Member {
      * @param storage where it keeps the data over a restart
      */
     public final void shareData(DataStorage storage) {
-        if (discovery.self().revision() > Capability.WITHOUT_SHARED_DATA) {
+        if (discovery.membership().self().revision() > Capability.WITHOUT_SHARED_DATA) {
             data = new MemberData(gossip, discovery, names, storage, writers);
             revalidation.onRevalidation(data.entries()::revalidate);
         }
@@ -277,6 +278,10 @@ public class Member {
 
     public final Discovery discovery() {
         return discovery;
+    }
+
+    public final KnownMembers membership() {
+        return discovery.membership();
     }
 
     public final GossipNode gossip() {

@@ -1,7 +1,7 @@
 package dev.grapevine.node;
 
 import dev.grapevine.data.watch.StateChange;
-import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.KnownMembers;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
@@ -29,7 +29,7 @@ public final class MembershipWatch<M> {
     }
 
     /** After a renewal the node discovers its members anew, and some may never return. */
-    void attach(Discovery discovery, Function<NetworkMember, M> view) {
+    void attach(KnownMembers membership, Function<NetworkMember, M> view) {
         detach();
         List.copyOf(reported.keySet()).forEach(id -> remove(id, false));
         MembershipListener changes = new MembershipListener() {
@@ -53,9 +53,9 @@ public final class MembershipWatch<M> {
                 remove(member.pkiId(), true);
             }
         };
-        discovery.alive().forEach(changes::joined);
-        discovery.addListener(changes);
-        detach = () -> discovery.removeListener(changes);
+        membership.alive().forEach(changes::joined);
+        membership.addListener(changes);
+        detach = () -> membership.removeListener(changes);
     }
 
     void detach() {

@@ -79,7 +79,7 @@ record NodeChecks(
                 .recent()
                 .ifPresent(
                         hosts -> findings.add(Problem.OUTBOUND_TLS_FAILING.of("TLS", "fails with the peer " + hosts)));
-        if (discovery.isDisplaced()) {
+        if (discovery.membership().isDisplaced()) {
             findings.add(Problem.IDENTITY_IN_USE.of(
                     "enrollment certificate", "is in use by another process, which the other peers take for this one"));
         }

@@ -80,7 +80,7 @@ public final class Subscriptions<P extends NodeParts> {
         MembershipWatch<M> watch = new MembershipWatch<>(mailbox::offer);
         return subscribe(
                 mailbox,
-                parts -> watch.attach(parts.member().discovery(), member -> view.apply(parts, member)),
+                parts -> watch.attach(parts.member().membership(), member -> view.apply(parts, member)),
                 parts -> watch.detach());
     }
 

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects to bootstrap and anchor peers, once for each endpoint at a time, and knows which endpoints these are. */
-final class Connector implements MembershipListener {
+public final class Connector implements MembershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
     /** Endpoints being connected to at a time at most. */
     private static final int MAX_AT_A_TIME = 1_000;
@@ -53,14 +53,14 @@ final class Connector implements MembershipListener {
     }
 
     /** Connects to further peers of our own organisation, and gives up those that were named before. */
-    void connect(List<String> endpoints) {
+    public void connect(List<String> endpoints) {
         further = List.copyOf(endpoints);
         giveUpWhatIsNoLandmark();
         further.forEach(this::dial);
     }
 
-    /** Replaces the names of the seeds whose addresses are not known. */
-    void expect(List<String> names) {
+    /** Replaces the names of the seeds whose addresses are not known. They count as {@linkplain Dialling#unreached unreached}. */
+    public void expectSeeds(List<String> names) {
         unresolved = List.copyOf(names);
     }
 
@@ -81,7 +81,7 @@ final class Connector implements MembershipListener {
     }
 
     /** Replaces the anchors of a channel, and connects to the new and the lost ones. One of another organisation may turn out to be of any. */
-    void connectToAnchors(ChannelId channel, List<AnchorPeer> peers) {
+    public void connectToAnchors(ChannelId channel, List<AnchorPeer> peers) {
         List<AnchorPeer> usable = peers.stream().filter(AnchorPeer::isUsable).toList();
         List<AnchorPeer> before = Objects.requireNonNullElse(anchors.put(channel, usable), List.of());
         giveUpWhatIsNoLandmark();
@@ -125,7 +125,8 @@ final class Connector implements MembershipListener {
         }
     }
 
-    void removeAnchors(ChannelId channel) {
+    /** The anchors of a channel that was left may be forgotten like anybody else. */
+    public void removeAnchors(ChannelId channel) {
         anchors.remove(channel);
         giveUpWhatIsNoLandmark();
     }

@@ -41,7 +41,10 @@ class ConnectTest {
     void ourselvesFoundUnderAnotherNameAreLeftAlone() {
         TestPeer peer = network.peer(TestNetwork.ORG1, "peer").start();
         network.isAlsoAt("gate:443", peer);
-        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "gate", 443)));
+        peer.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "gate", 443)));
 
         network.run(Duration.ofMinutes(5));
 
@@ -66,8 +69,10 @@ class ConnectTest {
         TestPeer peer = network.open(TestNetwork.ORG1, "peer", "foreign-gate:443");
         network.run(Duration.ofMinutes(2));
 
-        peer.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "foreign-gate", 443)));
+        peer.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "foreign-gate", 443)));
         network.run(Duration.ofSeconds(2));
 
         assertThat(foreign.sees(peer)).isTrue();
@@ -79,12 +84,16 @@ class ConnectTest {
         TestPeer foreign = network.open(TestNetwork.ORG2, "foreign");
         TestPeer peer = network.open(TestNetwork.ORG1, "peer");
         network.run(Duration.ofMillis(1));
-        peer.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "foreign-gate", 443)));
+        peer.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "foreign-gate", 443)));
         network.run(Duration.ofMinutes(2));
 
-        peer.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "foreign-gate", 443)));
+        peer.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "foreign-gate", 443)));
         network.run(Duration.ofSeconds(2));
 
         assertThat(foreign.sees(peer)).isTrue();
@@ -183,8 +192,8 @@ class ConnectTest {
         List<AnchorPeer> anchors = List.of(
                 new AnchorPeer(TestNetwork.ORG1, "absent", 7051), new AnchorPeer(TestNetwork.ORG1, "absent", 7051));
 
-        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, anchors);
-        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, anchors);
+        peer.discovery.dialling().connector().connectToAnchors(TestNetwork.CHANNEL, anchors);
+        peer.discovery.dialling().connector().connectToAnchors(TestNetwork.CHANNEL, anchors);
 
         assertThat(peer.comm.shakenHands).hasSize(1);
     }
@@ -194,11 +203,11 @@ class ConnectTest {
         TestPeer peer = network.peer(TestNetwork.ORG1, "peer").start();
         network.run(Duration.ofMillis(1));
 
-        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, List.of(anchor("old")));
+        peer.discovery.dialling().connector().connectToAnchors(TestNetwork.CHANNEL, List.of(anchor("old")));
         network.run(Duration.ofMinutes(2));
-        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, List.of(anchor("new")));
+        peer.discovery.dialling().connector().connectToAnchors(TestNetwork.CHANNEL, List.of(anchor("new")));
         network.run(Duration.ofMinutes(2));
-        peer.discovery.removeAnchors(TestNetwork.CHANNEL);
+        peer.discovery.dialling().connector().removeAnchors(TestNetwork.CHANNEL);
         List<String> dialled = List.copyOf(peer.comm.shakenHands);
         network.run(Duration.ofHours(1));
 
@@ -216,7 +225,7 @@ class ConnectTest {
         TestPeer peer = network.peer(TestNetwork.ORG1, "peer").start();
         network.run(Duration.ofMillis(1));
         List<AnchorPeer> anchors = new ArrayList<>(List.of(anchor("steady"), anchor("alias"), anchor("lost")));
-        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, anchors);
+        peer.discovery.dialling().connector().connectToAnchors(TestNetwork.CHANNEL, anchors);
         network.run(Duration.ofSeconds(10));
         assertThat(peer.sees(lost)).isTrue();
         lost.crash();
@@ -225,7 +234,7 @@ class ConnectTest {
         peer.comm.shakenHands.clear();
 
         anchors.add(anchor("added"));
-        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, anchors);
+        peer.discovery.dialling().connector().connectToAnchors(TestNetwork.CHANNEL, anchors);
 
         assertThat(peer.comm.shakenHands).containsExactly("lost:7051", "added:7051");
     }
@@ -248,17 +257,21 @@ class ConnectTest {
                 .start();
         network.run(Duration.ofMillis(1));
 
-        peer.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "foreign-gate", 443)));
+        peer.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "foreign-gate", 443)));
         network.run(Duration.ofSeconds(1));
         assertThat(requests(peer)).isEmpty();
 
-        peer.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG3, "foreign", 7051)));
+        peer.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG3, "foreign", 7051)));
         network.run(Duration.ofSeconds(1));
         assertThat(requests(peer)).noneMatch(ConnectTest::carriesSecret).isNotEmpty();
         assertThat(peer.sees(foreign)).isTrue();
-        assertThat(foreign.discovery.lookup(peer.pkiId()))
+        assertThat(foreign.discovery.membership().lookup(peer.pkiId()))
                 .hasValueSatisfying(
                         member -> assertThat(member.internalEndpoint()).isEmpty());
     }
@@ -268,12 +281,15 @@ class ConnectTest {
         TestPeer peer = network.peer(TestNetwork.ORG1, "peer").start();
         network.run(Duration.ofMillis(1));
 
-        peer.discovery.connectToAnchors(
-                TestNetwork.CHANNEL,
-                List.of(
-                        new AnchorPeer(TestNetwork.ORG1, "", 7051),
-                        new AnchorPeer(TestNetwork.ORG1, "host", 0),
-                        new AnchorPeer(TestNetwork.ORG2, "foreign", 7051)));
+        peer.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(
+                        TestNetwork.CHANNEL,
+                        List.of(
+                                new AnchorPeer(TestNetwork.ORG1, "", 7051),
+                                new AnchorPeer(TestNetwork.ORG1, "host", 0),
+                                new AnchorPeer(TestNetwork.ORG2, "foreign", 7051)));
 
         assertThat(peer.comm.shakenHands).isEmpty();
     }
@@ -287,7 +303,8 @@ class ConnectTest {
         List<TestPeer> peers = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             TestPeer peer = network.peer(TestNetwork.ORG1, "p" + i).start();
-            peer.loop.execute(() -> peer.discovery.connectToAnchors(TestNetwork.CHANNEL, anchors));
+            peer.loop.execute(
+                    () -> peer.discovery.dialling().connector().connectToAnchors(TestNetwork.CHANNEL, anchors));
             peers.add(peer);
         }
         network.run(Duration.ofSeconds(60));

@@ -28,8 +28,8 @@ class DeadToOneAloneTest {
         assertThat(network.everybodySees(peers)).isTrue();
         mistaken = peers.get(0);
         buried = peers.stream()
-                .filter(peer ->
-                        peer != mistaken && !mistaken.discovery.neighbours().contains(peer.pkiId()))
+                .filter(peer -> peer != mistaken
+                        && !mistaken.discovery.membership().neighbours().contains(peer.pkiId()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -78,7 +78,7 @@ class DeadToOneAloneTest {
                 .findFirst()
                 .orElseThrow();
         MembershipResponse.Builder living = MembershipResponse.newBuilder();
-        liar.discovery.aliveMessages().forEach(alive -> living.addAlive(alive.envelope()));
+        liar.discovery.membership().aliveMessages().forEach(alive -> living.addAlive(alive.envelope()));
         SignedGossipMessage said = SignedGossipMessage.unsigned(GossipMessage.newBuilder()
                 .setTag(GossipMessage.Tag.EMPTY)
                 .setMemRes(living)

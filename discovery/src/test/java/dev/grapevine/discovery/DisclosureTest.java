@@ -40,6 +40,8 @@ class DisclosureTest {
                         Duration.ofSeconds(5),
                         () -> one.get(0)
                                 .discovery
+                                .dialling()
+                                .connector()
                                 .connectToAnchors(
                                         TestNetwork.CHANNEL,
                                         List.of(new AnchorPeer(TestNetwork.ORG2, "b0-gate", 443))));
@@ -51,7 +53,7 @@ class DisclosureTest {
         assertThat(one).noneMatch(peer -> peer.knows(two.get(2)));
         assertThat(two).noneMatch(peer -> peer.knows(one.get(2)));
         assertThat(one).allMatch(peer -> peer.sees(one.get(2)) || peer == one.get(2));
-        assertThat(two.get(0).discovery.alive().stream()
+        assertThat(two.get(0).discovery.membership().alive().stream()
                         .filter(member -> member.preferredEndpoint().startsWith("a")))
                 .allMatch(member -> member.internalEndpoint().isEmpty());
     }
@@ -125,7 +127,9 @@ class DisclosureTest {
                 AliveMessages.content(former.identity, new Timestamp(100, 1), endpoint), former.identity);
         us.receive(AliveMessages.response(MembershipResponse.newBuilder().addDead(last.envelope())), colleague);
         network.run(Duration.ofMillis(1));
-        assertThat(us.discovery.dead()).extracting(NetworkMember::pkiId).containsExactly(former.pkiId());
+        assertThat(us.discovery.membership().dead())
+                .extracting(NetworkMember::pkiId)
+                .containsExactly(former.pkiId());
 
         us.receive(request(1, alive(asking, 100, 1)), asking);
         network.run(Duration.ofMillis(10));
@@ -142,7 +146,7 @@ class DisclosureTest {
         us.receive(alive(former, 100, 1).withSecret(us.config.endpoint(), former.identity), former);
         network.run(Duration.ofMillis(1));
         us.discovery.suspect(former.pkiId());
-        assertThat(us.discovery.dead()).hasSize(1);
+        assertThat(us.discovery.membership().dead()).hasSize(1);
 
         us.receive(request(1, alive(asking, 100, 1)), asking);
         network.run(Duration.ofMillis(10));
@@ -196,6 +200,7 @@ class DisclosureTest {
 
     private static Stream<TestPeer> receivers(TestPeer us, TestPeer subject, List<TestPeer> candidates) {
         var mayReceive = us.discovery.ports().disclosure().receiversOf(alive(subject, 100, 1));
-        return candidates.stream().filter(peer -> mayReceive.test(peer.discovery.self()));
+        return candidates.stream()
+                .filter(peer -> mayReceive.test(peer.discovery.membership().self()));
     }
 }

@@ -35,10 +35,10 @@ class ExpirationTest {
                 pushed);
 
         network.run(Duration.ofSeconds(100));
-        assertThat(first.discovery.dead()).hasSize(3);
+        assertThat(first.discovery.membership().dead()).hasSize(3);
 
         network.run(MEMORY.minusSeconds(90));
-        assertThat(first.discovery.dead()).isEmpty();
+        assertThat(first.discovery.membership().dead()).isEmpty();
         assertThat(List.of(pushed, listed, dead)).noneMatch(first::knows);
     }
 
@@ -89,7 +89,9 @@ class ExpirationTest {
 
         network.cut((from, to) -> true);
         network.run(MEMORY.multipliedBy(3));
-        assertThat(first.discovery.dead()).extracting(NetworkMember::pkiId).containsExactly(bootstrap.pkiId());
+        assertThat(first.discovery.membership().dead())
+                .extracting(NetworkMember::pkiId)
+                .containsExactly(bootstrap.pkiId());
         assertThat(bootstrap.knows(first)).isFalse();
 
         network.cut((from, to) -> false);
@@ -103,8 +105,10 @@ class ExpirationTest {
         TestPeer anchor = network.peer(TestNetwork.ORG1, "anchor").start();
         TestPeer first = network.peer(TestNetwork.ORG1, "first").start();
         network.run(Duration.ofMillis(1));
-        first.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "anchor", 7051)));
+        first.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "anchor", 7051)));
         network.run(Duration.ofSeconds(10));
         assertThat(first.sees(anchor)).isTrue();
 
@@ -112,7 +116,7 @@ class ExpirationTest {
         network.run(MEMORY.multipliedBy(3));
         assertThat(first.knows(anchor)).isTrue();
 
-        first.discovery.removeAnchors(TestNetwork.CHANNEL);
+        first.discovery.dialling().connector().removeAnchors(TestNetwork.CHANNEL);
         network.run(Duration.ofSeconds(10));
         assertThat(first.knows(anchor)).isFalse();
     }
@@ -140,15 +144,15 @@ class ExpirationTest {
         first.receive(last, retired);
         retired.crashed = true;
         network.run(Duration.ofSeconds(60));
-        NetworkMember gone = first.discovery.dead().get(0);
-        assertThat(first.discovery.misses(gone)).isTrue();
+        NetworkMember gone = first.discovery.membership().dead().get(0);
+        assertThat(first.discovery.dialling().misses(gone)).isTrue();
 
         network.run(MEMORY.multipliedBy(2));
         first.receive(response(MembershipResponse.newBuilder().addDead(last.envelope())), retired);
         network.run(Duration.ofSeconds(1));
 
         assertThat(first.knows(retired)).isTrue();
-        assertThat(first.discovery.misses(gone)).isFalse();
+        assertThat(first.discovery.dialling().misses(gone)).isFalse();
     }
 
     @Test
@@ -158,10 +162,12 @@ class ExpirationTest {
         TestPeer observer = peers.get(1);
 
         observer.comm.parted.accept(peers.get(0).pkiId());
-        assertThat(observer.discovery.hasParted(peers.get(0).pkiId())).isTrue();
+        assertThat(observer.discovery.membership().hasParted(peers.get(0).pkiId()))
+                .isTrue();
 
         network.run(Duration.ofSeconds(10));
-        assertThat(observer.discovery.hasParted(peers.get(0).pkiId())).isFalse();
+        assertThat(observer.discovery.membership().hasParted(peers.get(0).pkiId()))
+                .isFalse();
     }
 
     @Test
@@ -210,7 +216,7 @@ class ExpirationTest {
     void aPeerThatAListenerPurgesAsItJoinsIsGone() {
         TestPeer first = network.peer(TestNetwork.ORG1, "first").start();
         TestPeer unwanted = network.peer(TestNetwork.ORG1, "unwanted");
-        first.discovery.addListener(new MembershipListener() {
+        first.discovery.membership().addListener(new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
                 first.discovery.purge(member.pkiId(), "revoked");

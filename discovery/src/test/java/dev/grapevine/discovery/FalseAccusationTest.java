@@ -83,7 +83,7 @@ class FalseAccusationTest {
         return Extension.newBuilder()
                 .setFarewell(Farewell.newBuilder()
                         .setPeer(peer.pkiId().bytes())
-                        .setIncarnation(peer.discovery.incarnationOf(peer.pkiId()) + laterIncarnations)
+                        .setIncarnation(peer.discovery.membership().incarnationOf(peer.pkiId()) + laterIncarnations)
                         .setSequence(Long.MAX_VALUE))
                 .build();
     }

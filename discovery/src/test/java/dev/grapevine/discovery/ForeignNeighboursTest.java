@@ -18,10 +18,12 @@ class ForeignNeighboursTest {
             network.open(TestNetwork.ORG2, "other" + number, "other0:7051");
         }
         network.run(Duration.ofSeconds(5));
-        gate.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "other0-gate", 443)));
+        gate.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "other0-gate", 443)));
         network.run(Duration.ofSeconds(30));
-        assertThat(gate.discovery.neighbours()).doesNotContain(friend.pkiId());
+        assertThat(gate.discovery.membership().neighbours()).doesNotContain(friend.pkiId());
 
         TestPeer inner = network.peer(
                         TestNetwork.ORG1,

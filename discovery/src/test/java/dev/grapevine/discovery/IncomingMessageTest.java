@@ -89,7 +89,7 @@ class IncomingMessageTest extends Addressee {
         receive(alive(other, 100, 2), alive(other, 100, 1));
 
         assertThat(peer.gossiped).hasSize(1);
-        assertThat(peer.discovery.lookup(other.pkiId())).isPresent();
+        assertThat(peer.discovery.membership().lookup(other.pkiId())).isPresent();
     }
 
     @Test
@@ -122,17 +122,17 @@ class IncomingMessageTest extends Addressee {
         assertThat(peer.knows(other)).isFalse();
         assertThat(peer.meters.dropped("alive-of-unknown-identity")).isEqualTo(1);
         assertThat(peer.meters.rejected("unknown-identity")).isZero();
-        assertThat(peer.discovery.hasStrangers()).isTrue();
+        assertThat(peer.discovery.membership().hasStrangers()).isTrue();
     }
 
     @Test
     void aStrangerIsForgottenWhenNobodySpeaksOfHimAnyMore() {
-        assertThat(peer.discovery.hasStrangers()).isFalse();
+        assertThat(peer.discovery.membership().hasStrangers()).isFalse();
         receive(signed(content(other.identity, new Timestamp(100, 1), ""), other.identity));
 
         network.run(Duration.ofSeconds(20));
 
-        assertThat(peer.discovery.hasStrangers()).isFalse();
+        assertThat(peer.discovery.membership().hasStrangers()).isFalse();
     }
 
     @Test
@@ -191,7 +191,7 @@ class IncomingMessageTest extends Addressee {
                 .withSecret("other:7051", other.identity));
 
         assertThat(peer.sees(other)).isTrue();
-        assertThat(peer.discovery.lookup(other.pkiId())).hasValueSatisfying(member -> {
+        assertThat(peer.discovery.membership().lookup(other.pkiId())).hasValueSatisfying(member -> {
             assertThat(member.endpoint()).isEqualTo(endpoint);
             assertThat(member.preferredEndpoint()).isEqualTo("other:7051");
         });
@@ -205,7 +205,7 @@ class IncomingMessageTest extends Addressee {
                         other.identity)
                 .withSecret("passthrough:///other:7051", other.identity));
 
-        assertThat(peer.discovery.lookup(other.pkiId())).hasValueSatisfying(member -> {
+        assertThat(peer.discovery.membership().lookup(other.pkiId())).hasValueSatisfying(member -> {
             assertThat(member.endpoint()).isEqualTo("gate:443");
             assertThat(member.remotePeer().endpoint()).isEqualTo("other:7051");
         });
@@ -219,7 +219,7 @@ class IncomingMessageTest extends Addressee {
                         other.identity)
                 .withSecret("h".repeat(10_000) + ":1", other.identity));
 
-        assertThat(peer.discovery.lookup(other.pkiId())).hasValueSatisfying(member -> {
+        assertThat(peer.discovery.membership().lookup(other.pkiId())).hasValueSatisfying(member -> {
             assertThat(member.endpoint()).isEqualTo("gate:443\\n");
             assertThat(member.internalEndpoint()).hasSizeLessThan(3_000);
         });
@@ -246,7 +246,7 @@ class IncomingMessageTest extends Addressee {
     void ourOwnAliveMessageIsNeitherLearnedNorPassedOn() {
         receive(alive(peer, 1, 1), peer.selfAlive());
 
-        assertThat(peer.discovery.alive()).isEmpty();
+        assertThat(peer.discovery.membership().alive()).isEmpty();
         assertThat(peer.gossiped).isEmpty();
     }
 
@@ -286,7 +286,7 @@ class IncomingMessageTest extends Addressee {
 
         receive(signed(content(stranger, new Timestamp(1, 1), "s:1").setIdentity(stranger.serialized()), stranger));
 
-        assertThat(peer.discovery.lookup(stranger.pkiId())).isEmpty();
+        assertThat(peer.discovery.membership().lookup(stranger.pkiId())).isEmpty();
         assertThat(peer.meters.rejected("bad-alive-signature")).isZero();
         assertThat(peer.meters.dropped("alive-of-untrusted-identity")).isEqualTo(1);
     }
@@ -305,7 +305,7 @@ class IncomingMessageTest extends Addressee {
         receive(response(
                 signed(content(stranger, new Timestamp(1, 1), "s:1").setIdentity(stranger.serialized()), stranger)));
 
-        assertThat(peer.discovery.lookup(stranger.pkiId())).isEmpty();
+        assertThat(peer.discovery.membership().lookup(stranger.pkiId())).isEmpty();
         assertThat(peer.meters.rejected("bad-alive-signature")).isZero();
         assertThat(peer.meters.dropped("alive-of-untrusted-identity")).isEqualTo(1);
     }
@@ -328,7 +328,7 @@ class IncomingMessageTest extends Addressee {
         forgetful.start();
         receive();
 
-        assertThat(forgetful.discovery.lookup(other.pkiId()))
+        assertThat(forgetful.discovery.membership().lookup(other.pkiId()))
                 .hasValueSatisfying(
                         member -> assertThat(member.internalEndpoint()).isEqualTo("other:7051"));
         assertThat(forgetful.sees(other)).isFalse();

@@ -37,7 +37,9 @@ class IncomingRequestTest extends Addressee {
                 .addDead(alive(dead, 100, 1).envelope())));
 
         assertThat(peer.sees(other)).isTrue();
-        assertThat(peer.discovery.dead()).extracting(NetworkMember::pkiId).containsExactly(dead.pkiId());
+        assertThat(peer.discovery.membership().dead())
+                .extracting(NetworkMember::pkiId)
+                .containsExactly(dead.pkiId());
         assertThat(peer.meters.rejected("not-an-alive-message")).isEqualTo(2);
     }
 

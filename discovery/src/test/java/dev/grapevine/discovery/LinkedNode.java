@@ -83,12 +83,12 @@ final class LinkedNode {
     }
 
     private void push(SignedGossipMessage message) {
-        PeerSelection.pick(discovery.alive(), 3, loop.random())
+        PeerSelection.pick(discovery.membership().alive(), 3, loop.random())
                 .forEach(member -> comm.send(message, member.remotePeer()));
     }
 
     boolean seesAll(List<LinkedNode> nodes) {
-        return discovery.alive().size() == nodes.size() - 1
-                && nodes.stream().allMatch(node -> discovery.isAlive(node.identity.pkiId()));
+        return discovery.membership().alive().size() == nodes.size() - 1
+                && nodes.stream().allMatch(node -> discovery.membership().isAlive(node.identity.pkiId()));
     }
 }

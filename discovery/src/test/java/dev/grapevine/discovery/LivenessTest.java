@@ -38,7 +38,7 @@ class LivenessTest {
                 .isTrue();
         assertThat(others)
                 .as("nobody else is missed")
-                .allMatch(peer -> peer.discovery.dead().size() == 1);
+                .allMatch(peer -> peer.discovery.membership().dead().size() == 1);
     }
 
     @ParameterizedTest
@@ -91,7 +91,7 @@ class LivenessTest {
         List<TestPeer> peers = running(16);
         List<String> events = new ArrayList<>();
         peers.subList(2, 16)
-                .forEach(peer -> peer.discovery.addListener(new MembershipListener() {
+                .forEach(peer -> peer.discovery.membership().addListener(new MembershipListener() {
                     @Override
                     public void left(NetworkMember member) {
                         events.add("left " + member.pkiId());
@@ -186,7 +186,7 @@ class LivenessTest {
 
         network.cut((from, to) -> peers.indexOf(from) < 5 != peers.indexOf(to) < 5);
         network.run(Duration.ofMinutes(2));
-        assertThat(peers).allMatch(peer -> peer.discovery.alive().size() == 4);
+        assertThat(peers).allMatch(peer -> peer.discovery.membership().alive().size() == 4);
         network.cut((from, to) -> false);
 
         assertThat(network.time.runUntil(() -> network.everybodySees(peers), Duration.ofSeconds(35)))
@@ -199,7 +199,8 @@ class LivenessTest {
         List<TestPeer> peers = running(20);
         TestPeer dead = peers.get(3);
         TestPeer deaf = peers.stream()
-                .filter(peer -> peer != dead && !peer.discovery.neighbours().contains(dead.pkiId()))
+                .filter(peer -> peer != dead
+                        && !peer.discovery.membership().neighbours().contains(dead.pkiId()))
                 .findFirst()
                 .orElseThrow();
 
@@ -263,6 +264,7 @@ class LivenessTest {
 
         assertThat(without(peers, peers.get(7)))
                 .allMatch(peer -> peer.discovery
+                        .membership()
                         .lookup(peers.get(7).pkiId())
                         .orElseThrow()
                         .metadata()

@@ -53,7 +53,7 @@ class MalformedMembershipTest {
                 assertThat(e).hasMessageContaining("not a gossip");
             }
 
-            assertThat(peer.discovery.alive())
+            assertThat(peer.discovery.membership().alive())
                     .allMatch(member -> member.pkiId().equals(other.pkiId())
                             || member.pkiId().equals(sender.pkiId()));
         });
@@ -87,8 +87,8 @@ class MalformedMembershipTest {
                     .addAlive(Envelope.getDefaultInstance())
                     .addDead(message.envelope())));
 
-            assertThat(peer.discovery.alive()).isEmpty();
-            assertThat(peer.discovery.dead()).isEmpty();
+            assertThat(peer.discovery.membership().alive()).isEmpty();
+            assertThat(peer.discovery.membership().dead()).isEmpty();
         });
     }
 
@@ -109,7 +109,7 @@ class MalformedMembershipTest {
 
             if (numbers.size() > 1) {
                 String expected = "h" + (newest.incarnation() - base) + ":" + newest.sequence();
-                assertThat(peer.discovery.lookup(other.pkiId()))
+                assertThat(peer.discovery.membership().lookup(other.pkiId()))
                         .hasValueSatisfying(
                                 member -> assertThat(member.endpoint()).isEqualTo(expected));
             }

@@ -37,13 +37,14 @@ class MembershipSimulationTest {
         network.run(Duration.ofSeconds(30));
 
         assertThat(network.everybodySees(peers)).isTrue();
-        assertThat(peers.get(3).discovery.alive())
+        assertThat(peers.get(3).discovery.membership().alive())
                 .extracting(NetworkMember::internalEndpoint)
                 .contains("p0:7051", "p14:7051");
-        assertThat(peers.get(3).discovery.lookup(peers.get(9).pkiId())).hasValueSatisfying(member -> {
-            assertThat(member.preferredEndpoint()).isEqualTo("p9:7051");
-            assertThat(member.revision()).isEqualTo(Capability.REVISION);
-        });
+        assertThat(peers.get(3).discovery.membership().lookup(peers.get(9).pkiId()))
+                .hasValueSatisfying(member -> {
+                    assertThat(member.preferredEndpoint()).isEqualTo("p9:7051");
+                    assertThat(member.revision()).isEqualTo(Capability.REVISION);
+                });
     }
 
     @Test
@@ -147,7 +148,7 @@ class MembershipSimulationTest {
 
         assertThat(peers)
                 .allSatisfy(peer -> assertThat(
-                                peer.discovery.lookup(peers.get(2).pkiId()))
+                                peer.discovery.membership().lookup(peers.get(2).pkiId()))
                         .hasValueSatisfying(member ->
                                 assertThat(member.metadata().toStringUtf8()).isEqualTo("news")));
         assertThat(peers.get(4).events).contains("updated p2");
@@ -175,7 +176,7 @@ class MembershipSimulationTest {
             }
         }
         network.run(Duration.ofSeconds(30));
-        assertThat(peers.get(0).discovery.alive()).hasSize(3);
+        assertThat(peers.get(0).discovery.membership().alive()).hasSize(3);
 
         TestPeer bridge = network.peer(TestNetwork.ORG1, "bridge", "a0:7051", "b0:7051", "c0:7051")
                 .start();

@@ -26,11 +26,13 @@ class NeighbourhoodTest {
             network.open(TestNetwork.ORG2, "other" + number, "other0:7051");
         }
         network.run(Duration.ofSeconds(5));
-        gate.discovery.connectToAnchors(
-                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "other0-gate", 443)));
+        gate.discovery
+                .dialling()
+                .connector()
+                .connectToAnchors(TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "other0-gate", 443)));
         network.run(Duration.ofSeconds(30));
-        assertThat(gate.discovery.alive()).hasSize(41);
-        assertThat(gate.discovery.neighbours()).isNotEmpty().doesNotContain(friend.pkiId());
+        assertThat(gate.discovery.membership().alive()).hasSize(41);
+        assertThat(gate.discovery.membership().neighbours()).isNotEmpty().doesNotContain(friend.pkiId());
     }
 
     private static Neighbourhood of(TestPeer peer) {
@@ -50,7 +52,7 @@ class NeighbourhoodTest {
     }
 
     private static Predicate<NetworkMember> neighboursOf(TestPeer peer) {
-        return member -> peer.discovery.neighbours().contains(member.pkiId());
+        return member -> peer.discovery.membership().neighbours().contains(member.pkiId());
     }
 
     @Test

@@ -53,7 +53,7 @@ class OverRealLinksTest {
         model.cut = across;
         network.breakStreams(across);
         time.runFor(Duration.ofMinutes(2));
-        assertThat(nodes).allMatch(node -> node.discovery.alive().size() == 5);
+        assertThat(nodes).allMatch(node -> node.discovery.membership().alive().size() == 5);
 
         model.cut = (from, to) -> false;
         assertThat(settles(nodes, Duration.ofSeconds(60))).isTrue();
@@ -68,8 +68,11 @@ class OverRealLinksTest {
         time.runFor(Duration.ofSeconds(20));
 
         for (LinkedNode node : nodes) {
-            assertThat(node.discovery.alive())
-                    .map(member -> node.discovery.roundTripTo(member.pkiId()).orElseThrow())
+            assertThat(node.discovery.membership().alive())
+                    .map(member -> node.discovery
+                            .membership()
+                            .roundTripTo(member.pkiId())
+                            .orElseThrow())
                     .hasSize(3)
                     .containsOnly(Duration.ofMillis(4));
         }
@@ -108,7 +111,7 @@ class OverRealLinksTest {
         LinkedNode goPeer = new LinkedNode(time, network, "n1", false);
 
         assertThat(settles(List.of(staying, goPeer), Duration.ofSeconds(20))).isTrue();
-        assertThat(time.runUntil(() -> staying.discovery.extended().isEmpty(), Duration.ofSeconds(1)))
+        assertThat(time.runUntil(() -> staying.discovery.membership().extended().isEmpty(), Duration.ofSeconds(1)))
                 .isTrue();
     }
 

@@ -71,7 +71,8 @@ class PartitionRecoveryTest {
     private boolean isWhole() {
         return nodes.stream()
                 .allMatch(node -> node.seesAll(nodes)
-                        && nodes.stream().noneMatch(other -> node.discovery.isSuspected(other.identity.pkiId())));
+                        && nodes.stream()
+                                .noneMatch(other -> node.discovery.membership().isSuspected(other.identity.pkiId())));
     }
 
     private static boolean isOdd(Place place) {
@@ -117,8 +118,9 @@ class PartitionRecoveryTest {
         model.cut = PartitionRecoveryTest::across;
         time.runFor(Duration.ofSeconds(30));
         assertThat(nodes)
-                .allMatch(node ->
-                        node.discovery.alive().size() + node.discovery.dead().size() == nodes.size() - 1);
+                .allMatch(node -> node.discovery.membership().alive().size()
+                                + node.discovery.membership().dead().size()
+                        == nodes.size() - 1);
         assertRecoversAfter(0, RECOVERY);
     }
 

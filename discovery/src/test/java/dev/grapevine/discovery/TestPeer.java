@@ -50,7 +50,7 @@ final class TestPeer {
 
     /** Its own alive message as it stands. */
     SignedGossipMessage selfAlive() {
-        List<SignedGossipMessage> all = discovery.aliveMessages();
+        List<SignedGossipMessage> all = discovery.membership().aliveMessages();
         return all.get(all.size() - 1);
     }
 
@@ -131,7 +131,7 @@ final class TestPeer {
 
     TestPeer start() {
         discovery = new Discovery(config, this::ports, this::push, incarnations, snapshots());
-        discovery.addListener(new MembershipListener() {
+        discovery.membership().addListener(new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
                 events.add("joined " + nameOf(member));
@@ -189,7 +189,7 @@ final class TestPeer {
         if (!pushes) {
             return;
         }
-        List<NetworkMember> candidates = discovery.alive().stream()
+        List<NetworkMember> candidates = discovery.membership().alive().stream()
                 .filter(discovery.ports().disclosure().receiversOf(message))
                 .filter(member -> !member.pkiId().equals(from))
                 .toList();
@@ -199,7 +199,7 @@ final class TestPeer {
     }
 
     private void pullIdentities() {
-        PeerSelection.pick(discovery.alive(), 3, loop.random())
+        PeerSelection.pick(discovery.membership().alive(), 3, loop.random())
                 .forEach(member -> network.at(member.preferredEndpoint())
                         .filter(other -> network.isConnected(this, other))
                         .ifPresent(other -> other.identities
@@ -275,15 +275,15 @@ final class TestPeer {
 
     boolean sees(List<TestPeer> group) {
         return group.stream().filter(peer -> peer != this).allMatch(this::sees)
-                && discovery.alive().size() == group.size() - 1;
+                && discovery.membership().alive().size() == group.size() - 1;
     }
 
     boolean sees(TestPeer other) {
-        return discovery.isAlive(other.pkiId());
+        return discovery.membership().isAlive(other.pkiId());
     }
 
     boolean knows(TestPeer other) {
-        return discovery.lookup(other.pkiId()).isPresent();
+        return discovery.membership().lookup(other.pkiId()).isPresent();
     }
 
     @Override

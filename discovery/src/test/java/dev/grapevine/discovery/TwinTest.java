@@ -86,9 +86,9 @@ class TwinTest {
         twins.forEach(twin -> end(twin, End.KILLED));
         members.time.runFor(Duration.ofMinutes(1));
         Discovery observer = members.nodes.get(0).discovery;
-        var held = observer.aliveMessages().subList(0, size - 1);
+        var held = observer.membership().aliveMessages().subList(0, size - 1);
         members.agreeAfter(Duration.ZERO);
-        assertThat(observer.aliveMessages()).containsAll(held);
+        assertThat(observer.membership().aliveMessages()).containsAll(held);
     }
 
     private static void end(LinkedNode node, End end) {
@@ -146,10 +146,13 @@ class TwinTest {
         }
 
         private boolean agree() {
-            NetworkMember member = nodes.get(1).discovery.self();
+            NetworkMember member = nodes.get(1).discovery.membership().self();
             return nodes.stream()
                     .allMatch(node -> node.seesAll(nodes)
-                            && node.discovery.lookup(member.pkiId()).equals(Optional.of(member)));
+                            && node.discovery
+                                    .membership()
+                                    .lookup(member.pkiId())
+                                    .equals(Optional.of(member)));
         }
     }
 }

@@ -62,7 +62,7 @@ public abstract class ChannelMember extends GossipMember {
 
     /** Returns the members that have failed or left, until they return or are forgotten. After a restart, the known members begin as dead. */
     public final CompletableFuture<List<NetworkMember>> deadPeers() {
-        return runtime.ask(parts -> List.copyOf(parts.member().discovery().dead()));
+        return runtime.ask(parts -> List.copyOf(parts.member().membership().dead()));
     }
 
     /** Sends at most 64 KiB to another Grapevine member's application, with best effort. Use {@link #ask} to confirm the delivery. */

@@ -57,7 +57,7 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
         channel.wholePeers()
                 .forEach(peer -> channel.stateInfoOf(peer.pkiId()).ifPresent(info -> infos.put(peer.pkiId(), info)));
         channel.ownStateInfo()
-                .ifPresent(info -> infos.put(node.discovery().self().pkiId(), info));
+                .ifPresent(info -> infos.put(node.membership().self().pkiId(), info));
         return collect(infos::containsKey, infos, channel.ownProperties());
     }
 
@@ -65,7 +65,7 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
         Map<PkiId, ValidIdentity> identities = new HashMap<>();
         node.identities().all().forEach(identity -> identities.put(identity.pkiId(), identity));
         List<VisiblePeer> peers = new ArrayList<>();
-        for (SignedGossipMessage alive : node.discovery().aliveMessages()) {
+        for (SignedGossipMessage alive : node.membership().aliveMessages()) {
             PkiId id = new PkiId(alive.message().getAliveMsg().getMembership().getPkiId());
             ValidIdentity identity = identities.get(id);
             if (identity != null && wanted.test(id)) {
@@ -85,11 +85,11 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
         if (info != null) {
             signed.setStateInfo(info.envelope());
             // Our own signed state info may lag behind while a remote key signs.
-            boolean isOwn = identity.pkiId().equals(node.discovery().self().pkiId());
+            boolean isOwn = identity.pkiId().equals(node.membership().self().pkiId());
             properties = isOwn ? own : info.message().getStateInfo().getProperties();
         }
         return new VisiblePeer(
-                node.discovery().lookup(identity.pkiId()).orElseGet(node.discovery()::self),
+                node.membership().lookup(identity.pkiId()).orElseGet(node.membership()::self),
                 identity.mspId(),
                 properties.getLedgerHeight(),
                 properties.getChaincodesList(),

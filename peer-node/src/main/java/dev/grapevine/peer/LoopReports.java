@@ -23,7 +23,8 @@ record LoopReports(PeerNode node, LoopCalls calls, MspId own) implements Channel
     List<String> addressesOfPeers(ChannelId channel) {
         return calls.await(() -> node.channel(channel)
                 .map(joined -> joined.wholePeers().stream().map(ChannelPeer::member))
-                .orElseGet(() -> node.discovery().alive().stream().filter(member -> !node.isBlocksOnly(member.pkiId())))
+                .orElseGet(
+                        () -> node.membership().alive().stream().filter(member -> !node.isBlocksOnly(member.pkiId())))
                 .map(NetworkMember::preferredEndpoint)
                 .toList());
     }

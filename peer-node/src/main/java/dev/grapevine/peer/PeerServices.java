@@ -226,7 +226,7 @@ record PeerServices(
                         ordered -> node.channel(ordered.channel())
                                 .ifPresent(
                                         joined -> joined.transactionOrdered(ordered.height(), ordered.roundTrip()))));
-        runtime.loop().execute(() -> node.discovery().addListener(gateway.membership()));
+        runtime.loop().execute(() -> node.membership().addListener(gateway.membership()));
         return gateway;
     }
 

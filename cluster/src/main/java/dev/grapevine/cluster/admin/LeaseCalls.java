@@ -72,7 +72,7 @@ record LeaseCalls(NodeRuntime<?> runtime, Scope scope) {
                         client,
                         runtime.ask(parts -> word(
                                 parts.member(),
-                                new Holder(parts.member().discovery().self().pkiId(), lease.token()))),
+                                new Holder(parts.member().membership().self().pkiId(), lease.token()))),
                         granted -> grant(wanted, lease, granted, client));
             } else {
                 LaterResponses.send(client, holder(wanted).thenApply(holder -> refusal(wanted, lease, holder)));

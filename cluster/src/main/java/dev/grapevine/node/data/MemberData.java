@@ -81,7 +81,7 @@ public final class MemberData implements DataPeers, MembershipListener {
         join(Scope.organisation(ports.self().mspId()), member -> ports.isOwnOrganisation(member.pkiId()));
         this.leases = new Leasing(needed);
         gossip.handOn(Extensions.Subject.DATA, this::receive);
-        discovery.addListener(this);
+        discovery.membership().addListener(this);
     }
 
     public SharedEntries entries() {
@@ -133,19 +133,20 @@ public final class MemberData implements DataPeers, MembershipListener {
             return List.of();
         }
         List<String> unreached =
-                discovery.unreached().stream().limit(MOST_NAMED).toList();
+                discovery.dialling().unreached().stream().limit(MOST_NAMED).toList();
         String cause = unreached.isEmpty() ? "" : ", and waits for " + Printable.of(String.join(", ", unreached));
         return List.of(Problem.DATA_INCOMPLETE.of("shared data", "has not caught up with the other members" + cause));
     }
 
     @Override
     public boolean missesMembers() {
-        return discovery.isLearning() || !discovery.unreached().isEmpty();
+        return discovery.membership().isLearning()
+                || !discovery.dialling().unreached().isEmpty();
     }
 
     @Override
     public boolean isNewcomer() {
-        return discovery.isNewcomer();
+        return discovery.dialling().isNewcomer();
     }
 
     public void leave(Scope scope) {
@@ -158,11 +159,12 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     public void start() {
-        missesEarlierMembers = !discovery.isNewcomer() || !discovery.dead().isEmpty();
+        missesEarlierMembers = !discovery.dialling().isNewcomer()
+                || !discovery.membership().dead().isEmpty();
         entries.whenComplete(Scope.EVERYBODY, () -> {
             // The task also runs when this member stops.
             if (entries.isComplete(Scope.EVERYBODY)) {
-                discovery.caughtUp();
+                discovery.dialling().caughtUp();
             }
         });
         entries.start();

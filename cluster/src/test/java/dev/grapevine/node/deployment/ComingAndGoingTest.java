@@ -269,7 +269,7 @@ class ComingAndGoingTest {
     }
 
     private ByteString seenMetadata() {
-        List<NetworkMember> seen = second.member().discovery().alive();
+        List<NetworkMember> seen = second.member().membership().alive();
         return seen.get(0).metadata();
     }
 

@@ -100,10 +100,11 @@ final class Hosts implements NetworkModel {
     boolean isWhole() {
         return running.stream().allMatch(host -> {
             var discovery = host.member().discovery();
-            return discovery.alive().size() == running.size() - 1
+            return discovery.membership().alive().size() == running.size() - 1
                     && running.stream()
-                            .allMatch(other -> discovery.isAlive(
-                                    other.member().discovery().self().pkiId()));
+                            .allMatch(other -> discovery
+                                    .membership()
+                                    .isAlive(other.member().membership().self().pkiId()));
         });
     }
 }

@@ -105,14 +105,14 @@ class MessagesTest {
     }
 
     private boolean allKnowAll() {
-        return members.stream().allMatch(member -> member.discovery().alive().size() == members.size() - 1);
+        return members.stream().allMatch(member -> member.membership().alive().size() == members.size() - 1);
     }
 
     private Map<PkiId, Verdict<ByteString>> ask(Duration patience) {
         Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
         Member asker = members.get(0);
         List<PkiId> others =
-                asker.discovery().alive().stream().map(NetworkMember::pkiId).toList();
+                asker.membership().alive().stream().map(NetworkMember::pkiId).toList();
         loops.get(0).execute(() -> asker.messages().ask(others, QUESTION, TIMEOUT, answers::putAll));
         time.runFor(patience);
         return answers;
@@ -136,7 +136,7 @@ class MessagesTest {
         assertThat(answers).isEmpty();
         time.runFor(Duration.ofMillis(200));
         assertThat(answers.values().stream().filter(Verdict::isAccepted)).hasSize(3);
-        assertThat(answers.get(members.get(3).discovery().self().pkiId())
+        assertThat(answers.get(members.get(3).membership().self().pkiId())
                         .rejection()
                         .detail())
                 .isEqualTo("did not respond within 5s");
@@ -156,7 +156,7 @@ class MessagesTest {
     /** The first member says more to the second than that has room for. */
     private PkiId flood() {
         ProgramMessage large = Messages.message("version", ByteString.copyFrom(new byte[Messages.MAX_BYTES]));
-        PkiId other = members.get(1).discovery().self().pkiId();
+        PkiId other = members.get(1).membership().self().pkiId();
         for (int sent = 0; sent < 300; sent++) {
             loops.get(0).execute(() -> members.get(0).messages().tell(other, large));
             time.runFor(Duration.ofMillis(10));
@@ -198,7 +198,7 @@ class MessagesTest {
     void aMemberCanAddressItself() {
         start(1, true);
         Messages messages = members.get(0).messages();
-        PkiId self = members.get(0).discovery().self().pkiId();
+        PkiId self = members.get(0).membership().self().pkiId();
         List<Messages.Heard> heard = new ArrayList<>();
         messages.listen("note", heard::add);
         Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
@@ -217,7 +217,7 @@ class MessagesTest {
     /** Returns the reason why a long request to a stalled handler has failed within a minute of a change. */
     private List<String> reasonsAfter(Runnable change) {
         members.get(1).messages().listen("version", heard -> {});
-        List<PkiId> asked = List.of(members.get(1).discovery().self().pkiId());
+        List<PkiId> asked = List.of(members.get(1).membership().self().pkiId());
         Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
         loops.get(0)
                 .execute(() -> members.get(0).messages().ask(asked, QUESTION, Duration.ofMinutes(10), answers::putAll));
@@ -259,7 +259,7 @@ class MessagesTest {
     @Test
     void aRequestThatReachesARestartedReceiverGetsItsResponse() {
         start(2, true);
-        List<PkiId> asked = List.of(members.get(1).discovery().self().pkiId());
+        List<PkiId> asked = List.of(members.get(1).membership().self().pkiId());
         loops.get(1).stop();
         transports.get(1).kill(DeadAddress.REFUSES);
         launch("member1:7946", true);

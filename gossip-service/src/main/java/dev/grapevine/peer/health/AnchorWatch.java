@@ -41,7 +41,7 @@ public final class AnchorWatch {
 
     public List<HealthFinding> findings() {
         Set<MspId> seen = new HashSet<>(Set.of(node.organisation()));
-        node.discovery()
+        node.membership()
                 .alive()
                 .forEach(member ->
                         node.identities().organisationOf(member.pkiId()).ifPresent(seen::add));
@@ -49,7 +49,7 @@ public final class AnchorWatch {
         List<HealthFinding> findings = new ArrayList<>();
         for (JoinedChannel channel : node.channels()) {
             Optional<HealthFinding> finding =
-                    node.discovery().self().endpoint().isEmpty() ? hidden(channel) : unreachable(channel, seen);
+                    node.membership().self().endpoint().isEmpty() ? hidden(channel) : unreachable(channel, seen);
             if (finding.isPresent()) {
                 long since = lackingSince.getOrDefault(channel.id(), clock.nanoTime());
                 lacking.put(channel.id(), since);
@@ -73,8 +73,8 @@ public final class AnchorWatch {
     }
 
     private Optional<HealthFinding> hidden(JoinedChannel channel) {
-        String own = node.discovery().self().preferredEndpoint();
-        List<String> others = Stream.concat(node.discovery().alive().stream(), node.discovery().dead().stream())
+        String own = node.membership().self().preferredEndpoint();
+        List<String> others = Stream.concat(node.membership().alive().stream(), node.membership().dead().stream())
                 .map(NetworkMember::endpoint)
                 .toList();
         return channel.settings().anchors().stream()

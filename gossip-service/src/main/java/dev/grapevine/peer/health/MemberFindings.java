@@ -24,17 +24,18 @@ public final class MemberFindings {
 
     public static List<HealthFinding> of(PeerNode node) {
         List<Departure> dead = node.departures().all().stream()
-                .filter(gone -> node.discovery().redials(gone.member()))
+                .filter(gone -> node.discovery().dialling().redials(gone.member()))
                 .toList();
         List<HealthFinding> findings = new ArrayList<>();
         if (!dead.isEmpty()
-                && node.discovery().alive().isEmpty()
+                && node.membership().alive().isEmpty()
                 && node.rejoin().waitsFor().isEmpty()) {
             findings.add(Problem.ISOLATED.of("peer", "reaches none of the other peers that it knows"));
         }
         for (JoinedChannel channel : node.channels()) {
             List<Departure> missed = dead.stream()
-                    .filter(gone -> gone.wasIn(channel) && node.discovery().misses(gone.member()))
+                    .filter(gone ->
+                            gone.wasIn(channel) && node.discovery().dialling().misses(gone.member()))
                     .toList();
             if (!missed.isEmpty()) {
                 findings.add(offline(missed, channel, node.organisation()));

@@ -4,7 +4,7 @@ import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.channel.Zones;
-import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.KnownMembers;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
 import java.util.EnumSet;
@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The roles that the other live peers of this peer's zone announce in one channel. On the loop only. */
 final class AnnouncedRoles {
-    private final Discovery discovery;
+    private final KnownMembers membership;
     private final GossipChannel channel;
 
     /** The supplier that was found last. Asking it first saves a look at every peer. */
     private @Nullable PkiId supplier;
 
-    AnnouncedRoles(Discovery discovery, GossipChannel channel) {
-        this.discovery = discovery;
+    AnnouncedRoles(KnownMembers membership, GossipChannel channel) {
+        this.membership = membership;
         this.channel = channel;
     }
 
     /** Without the extensions, this peer neither announces its role nor reads those of others. */
     boolean areExchanged() {
-        return discovery.self().isExtended();
+        return membership.self().isExtended();
     }
 
     SupplyRole of(PkiId peer) {
@@ -95,7 +95,7 @@ final class AnnouncedRoles {
     }
 
     private boolean isBeforeUs(PkiId peer) {
-        return peer.compareTo(discovery.self().pkiId()) < 0;
+        return peer.compareTo(membership.self().pkiId()) < 0;
     }
 
     private Stream<PkiId> peers() {

@@ -43,7 +43,7 @@ final class Candidacy implements ElectionView {
 
     @Override
     public boolean noticesFailures() {
-        return peer.discovery().noticesFailures();
+        return peer.membership().noticesFailures();
     }
 
     @Override
@@ -68,7 +68,7 @@ final class Candidacy implements ElectionView {
 
     @Override
     public boolean isPlain(PkiId other) {
-        return peer.discovery().lookup(other).filter(NetworkMember::isExtended).isEmpty();
+        return peer.membership().lookup(other).filter(NetworkMember::isExtended).isEmpty();
     }
 
     @Override

@@ -86,7 +86,7 @@ final class DeliverControl {
                 ledger,
                 peer.waiting(),
                 peer.settings().gossip().maxBlockCountToStore());
-        this.others = new AnnouncedRoles(peer.discovery(), channel);
+        this.others = new AnnouncedRoles(peer.membership(), channel);
         this.sensor = new SupplySensor(peer, channel, blocks, state, deliver, others);
         this.review = new Alarm(scheduler);
         this.heights = new Alarm(scheduler);

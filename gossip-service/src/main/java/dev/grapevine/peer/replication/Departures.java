@@ -74,10 +74,10 @@ public final class Departures implements MembershipListener {
         Instant oldest = scheduler.wallTime().minus(RETENTION);
         recorded.values()
                 .removeIf(gone -> gone.time().orElseThrow().isBefore(oldest)
-                        && !node.discovery().redials(gone.member()));
+                        && !node.discovery().dialling().redials(gone.member()));
         List<Departure> all = new ArrayList<>(recorded.values());
         Collections.reverse(all);
-        for (NetworkMember member : node.discovery().dead()) {
+        for (NetworkMember member : node.membership().dead()) {
             if (!recorded.containsKey(member.pkiId())) {
                 unwitnessed(member).ifPresent(all::add);
             }
@@ -100,8 +100,8 @@ public final class Departures implements MembershipListener {
 
     /** A renewed certificate has another PKI-ID, so a peer is recognised by its name or address within its organisation. */
     private List<Departure> withoutReplaced(List<Departure> latestFirst) {
-        Set<Label> taken = new HashSet<>(labelsOf(node.discovery().self()));
-        node.discovery().alive().forEach(member -> taken.addAll(labelsOf(member)));
+        Set<Label> taken = new HashSet<>(labelsOf(node.membership().self()));
+        node.membership().alive().forEach(member -> taken.addAll(labelsOf(member)));
         List<Departure> remaining = new ArrayList<>();
         for (Departure gone : latestFirst) {
             List<Label> labels = labels(gone.organisation(), gone.name(), gone.member());

@@ -88,7 +88,7 @@ public final class JoinedChannel {
                 peer.gossip().ports().rejections());
         this.blocks = new BlockPipeline(context, peer.settings().state(), ledger, configuration);
         this.gossip = peer.channelRouter().join(id, opened.joinMessage(), incarnation, blocks);
-        ZoneEntrance entrance = new ZoneEntrance(gossip, peer.discovery(), scheduler);
+        ZoneEntrance entrance = new ZoneEntrance(gossip, peer.membership(), scheduler);
         ChannelNeighbours neighbours =
                 new ChannelNeighbours(gossip, peer.comm(), ports.self().mspId(), entrance);
         this.extension = extensions.create(new ChannelContext(
@@ -169,7 +169,8 @@ public final class JoinedChannel {
         configuration.onApplied(JoinedChannel::logOrganisations);
         configuration.onApplied(settings -> warnOfSmallHeap());
         configuration.onApplied(settings -> gossip.configure(settings.joinMessage()));
-        configuration.onApplied(settings -> peer.discovery().connectToAnchors(id, settings.anchors()));
+        configuration.onApplied(
+                settings -> peer.discovery().dialling().connector().connectToAnchors(id, settings.anchors()));
         configuration.onApplied(settings -> gossip.configurationApplied());
         configuration.onApplied(settings -> blocks.configurationApplied());
         configuration.onApplied(settings -> deliver.configurationApplied());

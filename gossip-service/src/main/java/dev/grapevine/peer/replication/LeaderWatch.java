@@ -60,8 +60,8 @@ final class LeaderWatch implements MembershipListener {
     }
 
     void start() {
-        if (discovery.noticesFailures()) {
-            discovery.addListener(this);
+        if (discovery.membership().noticesFailures()) {
+            discovery.membership().addListener(this);
             watch();
         }
     }
@@ -77,28 +77,28 @@ final class LeaderWatch implements MembershipListener {
     }
 
     private void watch() {
-        if (!alarm.isSet() && !discovery.plain().isEmpty()) {
+        if (!alarm.isSet() && !discovery.membership().plain().isEmpty()) {
             alarm.set(PERIOD, this::look);
         }
     }
 
     void stop() {
-        discovery.removeListener(this);
+        discovery.membership().removeListener(this);
         alarm.cancel();
     }
 
     private void look() {
         watch();
         leader.get()
-                .flatMap(discovery::lookup)
-                .filter(member -> !discovery.isProbed(member) && isNextToLead())
+                .flatMap(discovery.membership()::lookup)
+                .filter(member -> !discovery.membership().isProbed(member) && isNextToLead())
                 .ifPresent(this::ask);
     }
 
     private boolean isNextToLead() {
-        PkiId self = discovery.self().pkiId();
+        PkiId self = discovery.membership().self().pkiId();
         return electors.get().stream()
-                        .filter(discovery::isProbed)
+                        .filter(discovery.membership()::isProbed)
                         .filter(elector -> elector.pkiId().compareTo(self) < 0)
                         .count()
                 < WATCHERS;

@@ -57,9 +57,9 @@ public final class PeerNode extends Member {
                 new ChannelRouter(gossip(), settings.gossip(), ports.member().memory());
         gossip().handOn(channelRouter);
         departures = new Departures(this, ports.member().scheduler());
-        discovery().addListener(departures);
+        membership().addListener(departures);
         discovery().onDeparture(departures::departed);
-        discovery().addListener(new MembershipListener() {
+        membership().addListener(new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
                 channelRouter.memberAppeared();
@@ -207,7 +207,7 @@ public final class PeerNode extends Member {
         if (channel != null && !channel.hasLeft()) {
             channel.leave();
             shareData(id, channel::hasPeer, false);
-            discovery().removeAnchors(id);
+            discovery().dialling().connector().removeAnchors(id);
             tlsRoots.remove(id);
         }
     }
@@ -239,8 +239,8 @@ public final class PeerNode extends Member {
                 .flatMap(gossip -> gossip.propertiesOf(peer))
                 .isPresent();
         return isAdmitted
-                && !discovery().hasParted(peer)
-                && (takesPart || discovery().lookup(peer).isEmpty());
+                && !membership().hasParted(peer)
+                && (takesPart || membership().lookup(peer).isEmpty());
     }
 
     /** Gossip in a channel, also in one that was left. */

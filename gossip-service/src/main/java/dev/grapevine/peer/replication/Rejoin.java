@@ -1,7 +1,7 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.ChannelPeer;
-import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.KnownMembers;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Alarm;
@@ -61,12 +61,12 @@ public final class Rejoin {
 
     /** Begins after discovery has loaded the members of the previous run, which count as dead until they respond. */
     void start() {
-        node.discovery().dead().stream()
+        node.membership().dead().stream()
                 .filter(member -> !member.preferredEndpoint().isEmpty())
                 .limit(MOST_AWAITED)
                 .forEach(awaited::add);
         remembersMembers = !awaited.isEmpty();
-        List<NetworkMember> known = node.discovery().dead();
+        List<NetworkMember> known = node.membership().dead();
         mayHide = hasSibling(known) && !known.stream().allMatch(NetworkMember::isExtended);
         hideFromGoPeers();
         alarm.set(Duration.ZERO, this::look);
@@ -95,17 +95,17 @@ public final class Rejoin {
 
     /** Without a sibling that serves the channel, a hidden peer would take its whole organisation from the Go peers. */
     private boolean mayHaveSubstitute(JoinedChannel channel) {
-        Discovery discovery = node.discovery();
+        KnownMembers membership = node.membership();
         List<ChannelPeer> siblings = channel.peers().stream()
                 .filter(peer ->
                         peer.member().isExtended() && peer.organisation().equals(node.organisation()))
                 .toList();
         if (siblings.isEmpty()) {
-            return !knowsMembers && (looks <= STABLE || hasSibling(awaited) || hasSibling(discovery.alive()));
+            return !knowsMembers && (looks <= STABLE || hasSibling(awaited) || hasSibling(membership.alive()));
         }
         return siblings.stream()
-                .filter(peer ->
-                        peer.member().hasExternalEndpoint() || !discovery.self().hasExternalEndpoint())
+                .filter(peer -> peer.member().hasExternalEndpoint()
+                        || !membership.self().hasExternalEndpoint())
                 .flatMap(peer -> channel.standingOf(peer.pkiId()).stream())
                 .anyMatch(standing -> standing.isReady() && standing.isSound());
     }
@@ -152,18 +152,18 @@ public final class Rejoin {
     }
 
     private boolean hasFoundMembers(List<JoinedChannel> channels) {
-        Discovery discovery = node.discovery();
-        awaited.removeIf(member -> discovery.isAlive(member.pkiId())
-                || discovery.lookup(member.pkiId()).isEmpty());
+        KnownMembers membership = node.membership();
+        awaited.removeIf(member -> membership.isAlive(member.pkiId())
+                || membership.lookup(member.pkiId()).isEmpty());
         if (looks == STABLE) {
             List.copyOf(awaited)
-                    .forEach(member -> discovery.ping(member, answered -> {
+                    .forEach(member -> node.discovery().ping(member, answered -> {
                         if (!answered) {
                             awaited.remove(member);
                         }
                     }));
         }
-        int size = discovery.alive().size()
+        int size = membership.alive().size()
                 + channels.stream().mapToInt(channel -> channel.peers().size()).sum();
         stableLooks = size == viewSize ? stableLooks + 1 : 0;
         viewSize = size;

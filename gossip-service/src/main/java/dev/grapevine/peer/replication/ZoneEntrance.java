@@ -4,7 +4,7 @@ import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.Standing;
 import dev.grapevine.channel.SupplyRoles;
-import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.KnownMembers;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.PeerSelection;
 import dev.grapevine.proto.PkiId;
@@ -37,7 +37,7 @@ final class ZoneEntrance {
     }
 
     private final GossipChannel channel;
-    private final Discovery discovery;
+    private final KnownMembers membership;
     private final Scheduler scheduler;
     private final NetworkMember self;
     private List<PkiId> told = List.of();
@@ -46,11 +46,11 @@ final class ZoneEntrance {
     private long nextReport;
     private long nextQuestion;
 
-    ZoneEntrance(GossipChannel channel, Discovery discovery, Scheduler scheduler) {
+    ZoneEntrance(GossipChannel channel, KnownMembers membership, Scheduler scheduler) {
         this.channel = channel;
-        this.discovery = discovery;
+        this.membership = membership;
         this.scheduler = scheduler;
-        this.self = discovery.self();
+        this.self = membership.self();
         this.nextReport = scheduler.nanoTime();
         this.nextQuestion = nextReport;
     }
@@ -103,7 +103,7 @@ final class ZoneEntrance {
         }
         reportedHeight = height;
         nextReport = now + BETWEEN_REPORTS.toNanos();
-        List<PkiId> neighbours = discovery.neighbours();
+        List<PkiId> neighbours = membership.neighbours();
         List<PkiId> outside = channel.zones().others().stream()
                 .flatMap(List::stream)
                 .map(NetworkMember::pkiId)

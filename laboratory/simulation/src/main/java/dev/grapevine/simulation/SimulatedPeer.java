@@ -207,7 +207,7 @@ public final class SimulatedPeer {
             if (joins) {
                 opened.forEach((stored, configuration) -> stored.join(node, configuration));
             }
-            node.discovery().addListener(new MembershipListener() {
+            node.membership().addListener(new MembershipListener() {
                 @Override
                 public void left(NetworkMember member) {
                     network.peer(member.pkiId())
@@ -324,11 +324,11 @@ public final class SimulatedPeer {
 
     /** How many others it believes to be alive. */
     public int membersAlive() {
-        return alive().node().discovery().alive().size();
+        return alive().node().membership().alive().size();
     }
 
     public boolean believesAlive(SimulatedPeer other) {
-        return alive().node().discovery().isAlive(other.pkiId());
+        return alive().node().membership().isAlive(other.pkiId());
     }
 
     /** How many others it sees in the channel. */

@@ -164,7 +164,7 @@ class NetworkViewTest {
         scenario.within(
                 Duration.ofMinutes(20),
                 "it is forgotten",
-                () -> watcher.node().discovery().lookup(leaver.pkiId()).isEmpty());
+                () -> watcher.node().membership().lookup(leaver.pkiId()).isEmpty());
         scenario.network().run(A_WHILE);
         assertThat(row(members(watcher), leaver).getReason()).isEqualTo("it sent a leave message");
         assertThat(row(members(watcher), leaver).getSince()).isBetween(time, time + 2);

@@ -74,7 +74,7 @@ class ReplacedPeerTest {
     private static boolean allKnow(Scenario scenario, SimulatedPeer peer, int revision) {
         return scenario.peers().stream()
                 .allMatch(other -> other.node()
-                                .discovery()
+                                .membership()
                                 .lookup(peer.pkiId())
                                 .map(NetworkMember::revision)
                                 .orElse(-1)

@@ -68,7 +68,7 @@ final class FirstCatchUps {
                 .filter(open -> !wait.isOver)
                 .ifPresent(channel -> {
                     Optional<String> reason =
-                            wait.catchUp.look(channel, node.discovery().self().pkiId(), node.organisation());
+                            wait.catchUp.look(channel, node.membership().self().pkiId(), node.organisation());
                     wait.reason = reason.orElse(wait.reason);
                     wait.isOver = reason.isEmpty();
                     if (wait.isOver) {

@@ -131,11 +131,11 @@ final class BenchPeer {
 
     /** How many others it believes to be alive. */
     int members() {
-        return calls.await(() -> node.discovery().alive().size());
+        return calls.await(() -> node.membership().alive().size());
     }
 
     boolean believesAlive(PkiId other) {
-        return calls.await(() -> node.discovery().isAlive(other));
+        return calls.await(() -> node.membership().isAlive(other));
     }
 
     /** How many others it sees in the channel. */

@@ -107,7 +107,7 @@ final class DeliveryFaults {
 
     int zones() {
         return (int) grapevine.stream()
-                .map(peer -> peer.node().discovery().self().zone())
+                .map(peer -> peer.node().membership().self().zone())
                 .distinct()
                 .count();
     }

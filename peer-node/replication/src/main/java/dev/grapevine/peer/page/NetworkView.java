@@ -61,7 +61,7 @@ public record NetworkView(PkiId self, PeerList peers, List<Channel> channels) {
     public static NetworkView of(PeerNode node) {
         node.channels().forEach(joined -> PeerLists.refreshHeights(node, joined.id()));
         PeerLists lists = new PeerLists(node);
-        PkiId self = node.discovery().self().pkiId();
+        PkiId self = node.membership().self().pkiId();
         return new NetworkView(
                 self,
                 lists.all(),

@@ -61,9 +61,9 @@ public final class PeerLists {
     /** Lists the peers whatever their channels. */
     PeerList all() {
         List<ListedPeer.Builder> rows = new ArrayList<>();
-        rows.add(live(node.discovery().self())
+        rows.add(live(node.membership().self())
                 .setOrganisation(node.organisation().name()));
-        for (NetworkMember member : node.discovery().alive()) {
+        for (NetworkMember member : node.membership().alive()) {
             rows.add(live(member)
                     .setOrganisation(node.identities()
                             .organisationOf(member.pkiId())
@@ -77,7 +77,7 @@ public final class PeerLists {
     PeerList in(JoinedChannel channel) {
         List<ChannelPeer> peers = new ArrayList<>(channel.peers());
         peers.add(new ChannelPeer(
-                node.discovery().self(),
+                node.membership().self(),
                 node.organisation(),
                 channel.ledger().height(),
                 channel.ledger().first(),
@@ -95,13 +95,13 @@ public final class PeerLists {
                     .setOrganisation(peer.organisation().name())
                     .setHeight(peer.ledgerHeight())
                     .setLag(
-                            peer.pkiId().equals(node.discovery().self().pkiId())
+                            peer.pkiId().equals(node.membership().self().pkiId())
                                     ? highest - peer.ledgerHeight()
                                     : channel.lagOf(peer, highest));
             if (isOurs(peer)) {
                 row.setSupply(supply.of(peer.pkiId()));
             }
-            if (peer.pkiId().equals(node.discovery().self().pkiId())) {
+            if (peer.pkiId().equals(node.membership().self().pkiId())) {
                 row.getSupplyBuilder().setDuty(channel.duty().name()).setExplanation(explain(channel));
             }
             rows.add(row);
@@ -119,7 +119,7 @@ public final class PeerLists {
         String goPeers = channel.leavesOutGoPeers()
                 ? " It pushes no blocks to Go peers, because peer.deliveryclient.blockGossipEnabled is not set to true."
                 : "";
-        boolean hasLabels = !node.discovery().self().zone().isEmpty()
+        boolean hasLabels = !node.membership().self().zone().isEmpty()
                 || channel.peers().stream()
                         .anyMatch(peer -> isOurs(peer) && !peer.member().zone().isEmpty());
         String zones = hasLabels && !channel.hasZones() ? " " + NO_ZONE_COUNTS : "";
@@ -136,7 +136,7 @@ public final class PeerLists {
                 .setName(node.names().of(member.pkiId()))
                 .setBlocksOnly(node.isBlocksOnly(member.pkiId()))
                 .setState(
-                        node.discovery().isSuspected(member.pkiId())
+                        node.membership().isSuspected(member.pkiId())
                                 ? ListedPeer.State.SUSPECTED
                                 : ListedPeer.State.ALIVE);
     }
