@@ -79,7 +79,7 @@ class ThreadRulesTest {
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close SnapshotExport.close
                 ChaincodeSetup.installCopy ChannelSetup.require ServiceChannels.open ServiceChannels.leave ServiceChannels.close BlockLedgerContract.call
                 SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close
-                NettyThreads.endChannels NodeRuntime.leave TokenKey.open
+                NettyThreads.endChannels NodeAssembly.build NodeAssembly.startChecks NodeAssembly.open NodeAssembly.leave TokenKey.open
             Only commands and the doctor call it; the parts of a node call signAsync:
                 TokenKey.sign
             They run on a command's thread:

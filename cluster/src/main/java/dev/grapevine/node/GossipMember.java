@@ -250,7 +250,7 @@ public class GossipMember implements AutoCloseable {
     /** Replaces the findings that the command which runs this node contributes. */
     @Internal
     public final void report(List<HealthFinding> findings) {
-        runtime.report(findings);
+        runtime.builder().report(findings);
     }
 
     /**
@@ -292,7 +292,7 @@ public class GossipMember implements AutoCloseable {
     }
 
     boolean hasOpenedPort() {
-        return runtime.hasOpenedPort();
+        return runtime.builder().hasOpenedPort();
     }
 
     private CompletableFuture<Void> change(Consumer<Member> change) {

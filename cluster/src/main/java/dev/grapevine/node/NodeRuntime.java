@@ -1,107 +1,61 @@
 package dev.grapevine.node;
 
-import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.GrpcTransport;
-import dev.grapevine.comm.grpc.admission.Admission;
-import dev.grapevine.comm.grpc.admission.AdmissionLimits;
-import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.data.Scope;
-import dev.grapevine.data.SharedEntries;
-import dev.grapevine.data.transfer.Handover;
+import dev.grapevine.node.NodeAssembly.Running;
 import dev.grapevine.node.health.BrokenInvariants;
-import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
-import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.health.WatchedCertificate;
-import dev.grapevine.node.metrics.ResourceMeters;
 import dev.grapevine.node.operations.FailedCheck;
-import dev.grapevine.node.server.GossipServer;
-import dev.grapevine.node.storage.FileDataStorage;
-import dev.grapevine.node.storage.FileIncarnationStore;
-import dev.grapevine.node.storage.FileMembershipSnapshot;
-import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.InnerMessages;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.health.Severity;
-import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.time.EventLoop;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A node in a process: its loop, its server, its parts, and the way to them from other threads. Safe from any thread.
+ * A node in a process: its loop, its parts, and the way to them from other threads. {@link NodeAssembly} builds it. Safe from any thread.
  *
  * @param <P> its parts
  */
 public final class NodeRuntime<P extends NodeParts> {
-    /** Inner messages that are remembered: what is told of some hundred peers at a time. */
-    private static final int INNER_MESSAGES = 1_000;
-
-    private static final Duration SERVER_PATIENCE = Duration.ofSeconds(5);
-
-    /** For what is still to be saved when the node stops. */
-    private static final Duration LAST_WORK = Duration.ofSeconds(10);
-
     /** A node whose shared data cannot be loaded starts after this time, because other members have the data too. */
     public static final Duration LONGEST_LOAD = Duration.ofMinutes(2);
 
-    private static final Duration LAST_SIGNATURE = Duration.ofSeconds(2);
-
     private static final List<HealthFinding> NOT_RUNNING = List.of(Problem.NOT_RUNNING.of("peer", "is not running"));
-
-    private static final Logger log = LoggerFactory.getLogger(NodeRuntime.class);
 
     private volatile NodeOptions options;
     private final MemberSettings settings;
     private volatile MessageCrypto crypto;
-    private volatile MemoryBudget memory = MemoryBudget.AMPLE;
     private final NodeResources resources;
-    private final Meters meters;
-    private final ResourceMeters resourceMeters;
     private final Assembly<P> assembly;
-    private final BrokenInvariants invariants;
+    private final NodeAssembly<P> builder;
     private final EventLoop loop;
     private final LoopCalls calls;
     private final Lifecycle life;
     private final ListenerLosses losses;
     private final Readiness readiness = new Readiness();
     private final SendOrder sends = new SendOrder();
-    private final AtomicReference<List<Scope>> notHandedOver = new AtomicReference<>(List.of());
     /** These run whenever there are new parts; on the loop. */
     private final List<Consumer<P>> attached = new ArrayList<>();
 
-    private volatile List<HealthFinding> ofHost = List.of();
     private volatile @Nullable Running<P> running;
     private volatile @Nullable P latestParts;
-    private volatile boolean hasOpenedPort;
     private volatile Preparation preparation = progress -> {};
-    /** The shared data of the latest parts; on the loop. */
-    private @Nullable SharedEntries entries;
-
-    private record Running<P>(P parts, GossipServer server, NodeChecks checks) {}
 
     /**
      * Builds the parts of a node at its start.
@@ -126,10 +80,8 @@ public final class NodeRuntime<P extends NodeParts> {
         this.settings = settings;
         this.crypto = crypto;
         this.resources = resources;
-        this.meters = meters;
         this.assembly = assembly;
-        this.resourceMeters = new ResourceMeters(ParentBudget.ofProcess(), meters);
-        this.invariants = new BrokenInvariants(Clock.systemUTC(), meters);
+        BrokenInvariants invariants = new BrokenInvariants(Clock.systemUTC(), meters);
         this.loop = new EventLoop(
                 "grapevine-" + settings.discovery().endpoint(),
                 resources.workers(),
@@ -137,6 +89,7 @@ public final class NodeRuntime<P extends NodeParts> {
         this.calls = new LoopCalls(loop);
         this.losses = new ListenerLosses(loop::nanoTime);
         this.life = new Lifecycle(options.storage(), resources);
+        this.builder = new NodeAssembly<>(this, life, resources, meters, invariants, readiness);
         life.atEnd(calls::close);
         life.atEnd(loop::close);
     }
@@ -176,185 +129,21 @@ public final class NodeRuntime<P extends NodeParts> {
     }
 
     private void build() throws IOException {
-        life.atEnd(this::finishWork);
-        ProcessMemory.NodeMemory claimed = resources.memory().claim();
-        memory = claimed;
-        life.atEnd(claimed::close);
-        GrpcTransport transport = transport();
-        P parts = assembly.build(this, transport);
-        Member member = parts.member();
-        FileDataStorage sharedData = new FileDataStorage(options.storage());
-        calls.await(() -> {
-            member.shareData(sharedData);
-            entries = member.continueData(entries);
-        });
-        Admission admission =
-                new Admission(admissionLimits(), (from, why) -> loop.execute(() -> member.refused(from, why)));
-        resources.clientObserver().ifPresent(observer -> admission.onFailedHandshake(observer::handshakeFailed));
-        MethodDescriptor<?, ?> proposals = EndorserGrpc.getProcessProposalMethod();
-        List<ServerServiceDefinition> services = parts.services();
-        if (services.stream().anyMatch(service -> service.getMethod(proposals.getFullMethodName()) != null)) {
-            admission.spool(proposals, options.storage().resolve("spool"));
-        }
-        // The port is taken at once; whoever calls has to wait until there is something to answer with.
-        admission.hold();
-        GossipServer server = GossipServer.start(
-                options.listenAddress(), parts.listenSetting(), resources, transport, admission, services, meters);
-        life.atEnd(server::stop);
-        hasOpenedPort = true;
-        parts.open();
-        NodeWatch watch = new NodeWatch(loop, meters);
-        List<WatchedCertificate> certificates = options.chains();
-        calls.await(() -> {
-            certificates.forEach(watch::add);
-            options.identity().remoteKey().ifPresent(watch::add);
-            watch.start();
-        });
-        life.atEnd(watch::stop);
-        PoolWatch pools = new PoolWatch(loop, resources::loads);
-        life.atEnd(loop.every(PoolWatch.INTERVAL, pools::sample)::cancel);
-        loop.execute(resourceMeters::report);
-        life.atEnd(loop.every(ResourceMeters.INTERVAL, resourceMeters::report)::cancel);
-        ServerProbe probe = new ServerProbe(
-                server.address(), resources.netty(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
-        List<Supplier<List<HealthFinding>>> sources = List.of(
-                () -> watch.findings(invariants.last()),
-                sharedData::failures,
-                sharedData::damage,
-                member::leaseFindings,
-                losses::findings,
-                parts::findings,
-                () -> NodeChecks.ofConnections(admission, transport, member.discovery()),
-                () -> ofHost,
-                readiness::findings);
-        NodeChecks checks = new NodeChecks(
-                watch,
-                pools,
-                sources,
-                parts::weigh,
-                new FindingPublisher(loop, meters),
-                calls,
-                probe,
-                () -> resources.networkResponds(SERVER_PATIENCE));
-        life.atEnd(() -> calls.await(checks.publisher()::close));
-        life.atEnd(() -> leave(member));
+        Running<P> built = builder.build(assembly);
         life.atEnd(() -> running = null);
 
         calls.await(() -> {
-            running = new Running<>(parts, server, checks);
-            attached.forEach(each -> each.accept(parts));
-            latestParts = parts;
-            member.start();
+            running = built;
+            attached.forEach(each -> each.accept(built.parts()));
+            latestParts = built.parts();
+            built.parts().member().start();
         });
-        calls.<Boolean>begin(done -> member.whenDataIsLoaded(() -> done.complete(true)))
-                .completeOnTimeout(false, LONGEST_LOAD.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-
-        life.requireNotStopped();
-        admission.open();
-        parts.begin();
-        life.atEnd(loop.every(NodeChecks.INTERVAL, checks::look)::cancel);
-        logStart(server.address(), parts.listenSetting());
-    }
-
-    private AdmissionLimits admissionLimits() {
-        long wanted = settings.comm().transport().incompleteRequestBytes();
-        AdmissionLimits limits = AdmissionLimits.ofProcess(wanted);
-        if (limits.bytes() < wanted && wanted != TransportConfig.DEFAULT_INCOMPLETE_REQUEST_BYTES) {
-            log.warn(
-                    "The heap is too small for peer.limits.incompleteRequestBytes: configured={} used={}",
-                    wanted,
-                    limits.bytes());
-        }
-        return limits;
-    }
-
-    private void logStart(InetSocketAddress bound, String setting) {
-        String host = bound.getAddress().isAnyLocalAddress()
-                ? "all interfaces"
-                : bound.getAddress().getHostAddress();
-        log.info(
-                "Node started: {} of {} listens on port {} of {}",
-                options.identity().pkiId(),
-                options.identity().mspId(),
-                bound.getPort(),
-                host);
-        String advertised = settings.discovery().endpoint();
-        if (Endpoint.parse(advertised).value().isHiddenAt(bound)) {
-            log.warn(
-                    "Listening only on the loopback interface; set {} if other machines must connect: bound={} advertised={}",
-                    setting,
-                    host,
-                    advertised);
-        }
-    }
-
-    /** Hands the shared data over, gives a remote key a moment to sign the leave message, and stops the member in any case. */
-    private void leave(Member member) {
-        CompletableFuture<List<Scope>> handedOver = calls.begin(done -> {
-            CompletableFuture<?> unused =
-                    member.handOverData(life.isStopped()).thenRun(() -> done.complete(member.owedData()));
-        });
-        // A handover lasts for as long as it makes progress, so only a loop that does not respond ends the wait.
-        boolean responds = true;
-        while (responds && !handedOver.isDone()) {
-            handedOver
-                    .copy()
-                    .completeOnTimeout(List.of(), 1, TimeUnit.SECONDS)
-                    .exceptionally(failure -> List.of())
-                    .join();
-            responds = calls.call(() -> true)
-                    .completeOnTimeout(false, Handover.SILENCE.toMillis(), TimeUnit.MILLISECONDS)
-                    .exceptionally(failure -> false)
-                    .join();
-        }
-        if (life.isStopped()) {
-            notHandedOver.set(handedOver
-                    .exceptionally(failure -> List.of(Scope.EVERYBODY))
-                    .getNow(List.of(Scope.EVERYBODY)));
-        }
-        calls.<Boolean>begin(done -> member.discovery().prepareToStop(() -> done.complete(true)))
-                .completeOnTimeout(false, LAST_SIGNATURE.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> false)
-                .join();
-        calls.await(member::stop);
-    }
-
-    /** The folder is free for the next node only when everything is written. */
-    private void finishWork() {
-        try {
-            if (!loop.awaitWork(LAST_WORK)) {
-                log.warn("Shutdown timed out waiting for the disk or the workers; the latest membership may not"
-                        + " be saved");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private GrpcTransport transport() {
-        return options.tls()
-                .map(tls -> GrpcTransport.secured(
-                        settings.comm(),
-                        new TlsSettings(tls.server(), tls.client(), tls.clientAuthRequired(), tls.trust(List.of())),
-                        resources.netty(),
-                        loop))
-                .orElseGet(() -> GrpcTransport.withoutTls(settings.comm(), resources.netty(), loop));
+        builder.open(built);
     }
 
     /** The world as a member of this node touches it. */
     public MemberPorts ports(GrpcTransport transport) {
-        return new MemberPorts(
-                loop,
-                loop,
-                transport,
-                options.identity(),
-                crypto,
-                new FileIncarnationStore(options.storage().resolve("incarnation")),
-                new FileMembershipSnapshot(options.storage().resolve("peers")),
-                new InnerMessages(INNER_MESSAGES),
-                memory,
-                meters);
+        return builder.ports(transport);
     }
 
     /** Does something with the parts on the loop, now and whenever there are new ones. */
@@ -403,7 +192,7 @@ public final class NodeRuntime<P extends NodeParts> {
 
     /** Returns the scopes whose data the stop has failed to hand over, but only to the first caller. */
     public List<Scope> takeNotHandedOver() {
-        return notHandedOver.getAndSet(List.of());
+        return builder.notHandedOver.getAndSet(List.of());
     }
 
     CompletableFuture<Void> ended() {
@@ -496,10 +285,6 @@ public final class NodeRuntime<P extends NodeParts> {
         loop.execute(() -> watch.add(certificate));
     }
 
-    void report(List<HealthFinding> findings) {
-        ofHost = List.copyOf(findings);
-    }
-
     /** Returns the present findings, the gravest first. The future never fails. */
     public CompletableFuture<List<HealthFinding>> findings() {
         Running<P> now = ifRunning();
@@ -531,13 +316,12 @@ public final class NodeRuntime<P extends NodeParts> {
                 : Callbacks.offLoop(now.checks().liveness());
     }
 
-    /** Whether the node has opened its port. This stays true while it restarts with new certificates. */
-    boolean hasOpenedPort() {
-        return hasOpenedPort;
-    }
-
     int port() {
         return running().server().port();
+    }
+
+    NodeAssembly<P> builder() {
+        return builder;
     }
 
     ListenerLosses losses() {
