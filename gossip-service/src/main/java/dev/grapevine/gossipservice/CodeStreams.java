@@ -38,7 +38,7 @@ final class CodeStreams {
                         Optional.ofNullable(byFollower.remove(follower)).ifPresent(CodeStream::close),
                 context.scheduler()::execute);
         CodeSources sources = new CodeSources(
-                node.channel(channel).orElseThrow()::wholePeers, node.organisation(), context.scheduler());
+                node.channel(channel).orElseThrow().gossip()::wholePeers, node.organisation(), context.scheduler());
         return new CodeStream(channel, context, sources, () -> replication.ownTlsRoots(channel));
     }
 

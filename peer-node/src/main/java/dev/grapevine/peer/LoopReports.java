@@ -3,7 +3,6 @@ package dev.grapevine.peer;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.LoopCalls;
-import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
@@ -22,7 +21,7 @@ record LoopReports(PeerNode node, LoopCalls calls, MspId own) implements Channel
     /** The addresses of the channel's live peers, or of all live peers if the channel is not open. */
     List<String> addressesOfPeers(ChannelId channel) {
         return calls.await(() -> node.channel(channel)
-                .map(joined -> joined.wholePeers().stream().map(ChannelPeer::member))
+                .map(joined -> joined.gossip().wholePeers().stream().map(ChannelPeer::member))
                 .orElseGet(
                         () -> node.membership().alive().stream().filter(member -> !node.isBlocksOnly(member.pkiId())))
                 .map(NetworkMember::preferredEndpoint)
@@ -37,7 +36,8 @@ record LoopReports(PeerNode node, LoopCalls calls, MspId own) implements Channel
 
     @Override
     public CompletableFuture<Optional<CatchUpProgress>> catchUp(ChannelId channel) {
-        return calls.ask(() -> node.channel(channel).flatMap(JoinedChannel::catchUp));
+        return calls.ask(
+                () -> node.channel(channel).flatMap(joined -> joined.state().catchUp()));
     }
 
     @Override

@@ -57,9 +57,9 @@ public final class CatchUpWatch {
                 .forEach(peer -> trailing.add(peer.pkiId())));
         peers.forEach((channel, others) -> look(
                 channel,
-                channel.heights(),
+                channel.state().heights(),
                 announced(
-                        channel.wholePeers(),
+                        channel.gossip().wholePeers(),
                         peer -> peer.organisation().equals(node.organisation()) && !trailing.contains(peer.pkiId()))));
     }
 

@@ -58,14 +58,14 @@ public final class FirstCatchUp {
     /** Names what the channel still waits for. Call it once in each {@link #INTERVAL}, until the result is empty. */
     public Optional<String> look(JoinedChannel channel, PkiId self, MspId organisation) {
         firstHeight = Math.min(firstHeight, channel.ledger().height());
-        boolean hasSource = channel.roleOf(self).supplies()
+        boolean hasSource = channel.supply().roleOf(self).supplies()
                 || channel.peers().stream()
                         .anyMatch(peer -> vouches(
-                                channel.standingOf(peer.pkiId()),
-                                channel.roleOf(peer.pkiId()),
+                                channel.gossip().roles().standingOf(peer.pkiId()),
+                                channel.supply().roleOf(peer.pkiId()),
                                 peer.ledgerHeight(),
                                 firstHeight));
-        Optional<String> wait = look(hasSource, channel.heights())
+        Optional<String> wait = look(hasSource, channel.state().heights())
                 .or(() -> awaitMembers(seesAnchoredOrganisations(channel, organisation)));
         channel.commits().remove(onCommit);
         if (wait.isPresent()) {

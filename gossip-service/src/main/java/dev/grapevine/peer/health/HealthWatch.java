@@ -2,6 +2,7 @@ package dev.grapevine.peer.health;
 
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.replication.SupplyReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.time.Scheduler;
@@ -37,7 +38,7 @@ public final class HealthWatch {
         Map<ChannelId, CommitWait> nextWaits = new TreeMap<>();
         for (JoinedChannel channel : node.channels()) {
             ChannelProgress before = progress.getOrDefault(channel.id(), ChannelProgress.NONE);
-            next.put(channel.id(), before.next(channel.heights()));
+            next.put(channel.id(), before.next(channel.state().heights()));
             nextWaits.put(
                     channel.id(),
                     waitOf(channel)
@@ -69,8 +70,8 @@ public final class HealthWatch {
         node.channels().forEach(channel -> conditions.apply(channel.id()).ifPresent(of -> report(channel, of)));
     }
 
-    private static Optional<String> detour(JoinedChannel channel) {
-        return switch (channel.supply()) {
+    private static Optional<String> detour(SupplyReport supply) {
+        return switch (supply.state()) {
             case BYPASSED -> Optional.of("its blocks and submissions pass through other peers of its organisation");
             case UNCERTAIN -> Optional.of("it depends on peers that do not announce whether they reach one");
             case SOUND, DEGRADED, CUT_OFF, LEADERLESS -> Optional.empty();
@@ -78,12 +79,13 @@ public final class HealthWatch {
     }
 
     private void report(JoinedChannel channel, ChannelFault.Sink to) {
-        to.set(ChannelFault.NO_ORDERER, detour(channel).map(detour -> channel.ordererFailures() + "; " + detour));
+        SupplyReport supply = channel.supply().report();
+        to.set(ChannelFault.NO_ORDERER, detour(supply).map(detour -> supply.ordererFailures() + "; " + detour));
         new ChannelFacts(
-                        channel.haltReason(),
+                        channel.blocks().haltReason(),
                         stall(channel),
                         channel.settings().maintenance(),
-                        channel.lag() == Lag.UNSERVED,
+                        channel.state().lag() == Lag.UNSERVED,
                         progress.getOrDefault(channel.id(), ChannelProgress.NONE),
                         channel.heapNeed())
                 .reportTo(to);

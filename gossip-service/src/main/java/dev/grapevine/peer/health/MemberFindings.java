@@ -45,8 +45,9 @@ public final class MemberFindings {
     }
 
     private static HealthFinding offline(List<Departure> missed, JoinedChannel channel, MspId own) {
-        Set<MspId> present =
-                channel.wholePeers().stream().map(ChannelPeer::organisation).collect(Collectors.toSet());
+        Set<MspId> present = channel.gossip().wholePeers().stream()
+                .map(ChannelPeer::organisation)
+                .collect(Collectors.toSet());
         String peers = some(missed.stream().map(gone -> gone.name() + " (" + gone.reason() + ")"));
         String absent = some(missed.stream()
                 .map(Departure::organisation)

@@ -45,7 +45,7 @@ public final class ReadinessWatch {
             warmUp.release();
         }
         for (JoinedChannel channel : node.channels()) {
-            channel.announce(rules.standing(channel.id().name(), isReady, isNew.test(channel.id())));
+            channel.gossip().roles().announce(rules.standing(channel.id().name(), isReady, isNew.test(channel.id())));
         }
         return weighed;
     }
@@ -79,13 +79,15 @@ public final class ReadinessWatch {
     private List<Sibling> siblings() {
         Map<PkiId, Map<String, Sibling.InChannel>> announced = new HashMap<>();
         for (JoinedChannel channel : served()) {
-            for (ChannelPeer peer : channel.wholePeers()) {
+            for (ChannelPeer peer : channel.gossip().wholePeers()) {
                 if (peer.organisation().equals(node.organisation())) {
                     announced
                             .computeIfAbsent(peer.pkiId(), first -> new HashMap<>())
                             .put(
                                     channel.id().name(),
-                                    new Sibling.InChannel(peer.ledgerHeight(), channel.standingOf(peer.pkiId())));
+                                    new Sibling.InChannel(
+                                            peer.ledgerHeight(),
+                                            channel.gossip().roles().standingOf(peer.pkiId())));
                 }
             }
         }

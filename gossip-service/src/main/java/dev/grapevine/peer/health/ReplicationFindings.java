@@ -1,6 +1,7 @@
 package dev.grapevine.peer.health;
 
 import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.peer.replication.SupplyReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
@@ -21,15 +22,16 @@ public final class ReplicationFindings {
     public static List<HealthFinding> of(JoinedChannel channel) {
         ChannelId id = channel.id();
         List<HealthFinding> findings = new ArrayList<>();
-        supply(channel).ifPresent(findings::add);
-        channel.sourceDoubt()
+        SupplyReport supply = channel.supply().report();
+        ofSupply(id, supply).ifPresent(findings::add);
+        supply.doubt()
                 .ifPresent(doubt -> findings.add(Problem.SOURCE_UNCONFIRMED.in(id, "may be missing blocks: " + doubt)));
 
-        channel.trailedHeight().ifPresent(height -> findings.add(behind(channel, height)));
-        String stragglers = MemberFindings.some(channel.stragglers().stream()
+        channel.state().trailedHeight().ifPresent(height -> findings.add(behind(channel, supply, height)));
+        String stragglers = MemberFindings.some(supply.stragglers().stream()
                 .map(peer -> peer.member().preferredEndpoint() + " at height " + peer.ledgerHeight()));
         if (!stragglers.isEmpty()) {
-            String unpushed = channel.leavesOutGoPeers()
+            String unpushed = supply.leavesOutGoPeers()
                     ? "; this peer pushes no blocks to them, because peer.deliveryclient.blockGossipEnabled is not set to true"
                     : "";
             findings.add(Problem.GO_PEER_BEHIND.in(id, "has Go peers that stay behind: " + stragglers + unpushed));
@@ -40,31 +42,31 @@ public final class ReplicationFindings {
         return findings;
     }
 
-    private static HealthFinding behind(JoinedChannel channel, long height) {
-        Problem problem = channel.duty().pulls() ? Problem.LEADER_BEHIND : Problem.FOLLOWER_BEHIND;
-        boolean hasReceived = Long.compareUnsigned(channel.heights().received(), height) >= 0;
+    private static HealthFinding behind(JoinedChannel channel, SupplyReport supply, long height) {
+        Problem problem = supply.duty().pulls() ? Problem.LEADER_BEHIND : Problem.FOLLOWER_BEHIND;
+        boolean hasReceived = Long.compareUnsigned(channel.state().heights().received(), height) >= 0;
         return problem.in(
                 channel.id(),
                 (hasReceived ? "commits" : "gets") + " its blocks late: it is at height "
                         + channel.ledger().height()
                         + " while others have reached " + Long.toUnsignedString(height) + "; "
-                        + channel.source()
+                        + supply.source()
                                 .map(source -> "its source is " + source)
                                 .orElse("it has no source"));
     }
 
-    private static Optional<HealthFinding> supply(JoinedChannel channel) {
-        return switch (channel.supply()) {
+    private static Optional<HealthFinding> ofSupply(ChannelId id, SupplyReport supply) {
+        return switch (supply.state()) {
             case CUT_OFF ->
                 Optional.of(Problem.ORDERING_UNAVAILABLE.in(
-                        channel.id(), "is cut off from the ordering service: " + channel.ordererFailures()));
+                        id, "is cut off from the ordering service: " + supply.ordererFailures()));
             case DEGRADED ->
-                Optional.of(Problem.ORDERER_LOST.in(channel.id(), "has lost an orderer: " + channel.ordererFailures()));
+                Optional.of(Problem.ORDERER_LOST.in(id, "has lost an orderer: " + supply.ordererFailures()));
             case LEADERLESS ->
                 Optional.of(Problem.NO_BLOCK_SOURCE.in(
-                        channel.id(),
+                        id,
                         "has no source of new blocks: no peer of this organisation is known to pull them from the ordering service, and this peer does not, because "
-                                + channel.duty().reason()));
+                                + supply.duty().reason()));
             case SOUND, BYPASSED, UNCERTAIN -> Optional.empty();
         };
     }

@@ -37,6 +37,7 @@ final class ConfigurationApplier implements ConfigurationGate {
         this.peer = peer;
         this.inForce = opened;
         this.again = new Alarm(peer.ports().member().scheduler());
+        steps.add(ConfigurationApplier::logOrganisations);
     }
 
     /** Adds what gossip does with a new configuration, after trust has changed and before identities are judged again. */
@@ -96,6 +97,25 @@ final class ConfigurationApplier implements ConfigurationGate {
                 settings.organisations().keySet(),
                 settings.orderers());
         logAbsence(previous, settings);
+    }
+
+    /** The words are Fabric's, because deployment tools wait for them. */
+    private static void logOrganisations(ChannelSettings settings) {
+        log.info(
+                "Joining gossip network of channel {} with {} organizations",
+                settings.channel(),
+                settings.organisations().size());
+        settings.organisations().forEach((organisation, anchors) -> {
+            if (!anchors.isEmpty()) {
+                log.info(
+                        "Learning about the configured anchor peers of {} for channel {}: {}",
+                        organisation,
+                        settings.channel(),
+                        anchors.stream()
+                                .map(anchor -> "{" + anchor.host() + " " + anchor.port() + "}")
+                                .toList());
+            }
+        });
     }
 
     /** A peer of a newly added organisation applies all older configurations, so only a removal is an error. */

@@ -1,22 +1,26 @@
 package dev.grapevine.peer.replication;
 
-import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.peer.gopeers.GoPeerWatch;
 import dev.grapevine.peer.supply.Duty;
 import dev.grapevine.peer.supply.SupplyDecision;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockPipeline;
+import dev.grapevine.state.BlockSource;
 import dev.grapevine.state.Ledger;
+import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out a channel's {@link SupplyDecision}: it runs the deliver client, shares its blocks, and announces this peer's role. On the loop only. */
-final class DeliverControl {
+public final class DeliverControl {
     private static final Logger log = LoggerFactory.getLogger(DeliverControl.class);
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -37,7 +41,11 @@ final class DeliverControl {
     /** Heights of blocks that are committed within this time share one signature. */
     private static final Duration HEIGHT_DELAY = Duration.ofMillis(50);
 
+    /** The number of newest blocks whose origin is remembered. */
+    private static final int ORIGINS = 64;
+
     private final PeerNode peer;
+    private final PkiId self;
     private final Scheduler scheduler;
     private final GossipChannel channel;
     private final StateTransfer state;
@@ -49,6 +57,7 @@ final class DeliverControl {
     private final ZoneEntrance entrance;
     private final Alarm review;
     private final Alarm heights;
+    private final Map<Long, BlockOrigin> origins = BoundedMap.ofLastPut(ORIGINS);
 
     private SupplyDecision decision;
     /** The peer on which that decision relies. */
@@ -76,6 +85,7 @@ final class DeliverControl {
         this.ledger = ledger;
         this.entrance = entrance;
         this.peer = peer;
+        this.self = peer.ports().member().self().pkiId();
         this.scheduler = peer.ports().member().scheduler();
         this.channel = channel;
         this.state = state;
@@ -132,7 +142,8 @@ final class DeliverControl {
     }
 
     /** A block has come by gossip before this peer has pulled it. */
-    void blockArrived(PkiId from) {
+    void blockArrived(long number, PkiId from) {
+        origins.putIfAbsent(number, new BlockOrigin(BlockOrigin.Way.GOSSIP, from.hex()));
         lastSender = from;
         decision = decision.withGossipedBlock();
     }
@@ -142,7 +153,7 @@ final class DeliverControl {
     }
 
     /** Names this peer's orderer, or else the peer that pulls for its zone, or else the last peer that has sent it a block. */
-    Optional<String> source() {
+    private Optional<String> source() {
         return deliver.source()
                 .filter(orderer -> deliver.reach().isWorking())
                 .map(orderer -> "the orderer " + Printable.of(orderer.address()))
@@ -167,17 +178,26 @@ final class DeliverControl {
         }
     }
 
+    void verified(BlockSource source, VerifiedBlock block, boolean hasLeft) {
+        deliver.check().awaited().received(block.number());
+        if (source == BlockSource.PROGRAM && !hasLeft) {
+            hasApplicationBlocks = true;
+            channel.gossip(block);
+        } else if (source == BlockSource.STATE_TRANSFER && !hasLeft) {
+            shareFetched(block);
+        } else if (source == BlockSource.ORDERING_SERVICE) {
+            orderer()
+                    .ifPresent(address -> origins.putIfAbsent(
+                            block.number(), new BlockOrigin(BlockOrigin.Way.ORDERING_SERVICE, address)));
+        }
+    }
+
     /** Passes on a block that this peer has fetched for its zone, as the entrance or in its place. */
-    void shareFetched(VerifiedBlock block) {
+    private void shareFetched(VerifiedBlock block) {
         if ((entrance.isThisPeer() || state.isFasterThanZone())
                 && peer.settings().deliver().blockGossipEnabled()) {
             channel.gossip(block);
         }
-    }
-
-    void shareFromApplication(VerifiedBlock block) {
-        hasApplicationBlocks = true;
-        channel.gossip(block);
     }
 
     /** Peers that get no pushes ask for blocks by their height, and must not wait for the next state info. */
@@ -254,13 +274,35 @@ final class DeliverControl {
         }
     }
 
-    /** Says why the organisation may be missing blocks, although this peer does not report a lost stream. */
-    Optional<String> doubt() {
-        return deliver.check().lastingDoubt().filter(doubt -> present().reportsDoubt());
+    public SupplyReport report() {
+        SupplyDecision now = present();
+        return new SupplyReport(
+                now.state(),
+                decision.duty(),
+                source(),
+                deliver.check().lastingDoubt().filter(doubt -> now.reportsDoubt()),
+                deliver.reach().failures(),
+                // Without the extensions, this peer cannot tell Go peers from others.
+                others.areExchanged() ? goPeers.stragglers() : List.of(),
+                !channel.includesGoPeers() && !channel.goPeers().isEmpty());
     }
 
-    /** Without the extensions, this peer cannot tell Go peers from others. */
-    List<ChannelPeer> stragglers() {
-        return others.areExchanged() ? goPeers.stragglers() : List.of();
+    /** The role of this peer, or the one that another peer of its organisation announces. */
+    public SupplyRole roleOf(PkiId other) {
+        return other.equals(self) ? decision.role() : channel.roles().of(other);
+    }
+
+    public OrdererContact contactOf(PkiId other) {
+        return other.equals(self) ? decision.contact() : channel.roles().contactOf(other);
+    }
+
+    /** The address of the ordering node that this peer reads from; empty while it does not. */
+    public Optional<String> orderer() {
+        return deliver.source().map(OrdererEndpoint::address);
+    }
+
+    /** The origins of the newest blocks, by their numbers; those that had to be asked for are not among them. */
+    public Map<Long, BlockOrigin> origins() {
+        return Map.copyOf(origins);
     }
 }

@@ -64,7 +64,7 @@ public final class Departures implements MembershipListener {
     private Map<ChannelId, Properties> announcedBy(NetworkMember member) {
         Map<ChannelId, Properties> announced = new HashMap<>();
         for (JoinedChannel channel : node.channels()) {
-            channel.lastPropertiesOf(member.pkiId()).ifPresent(last -> announced.put(channel.id(), last));
+            channel.gossip().propertiesOf(member.pkiId()).ifPresent(last -> announced.put(channel.id(), last));
         }
         return announced;
     }

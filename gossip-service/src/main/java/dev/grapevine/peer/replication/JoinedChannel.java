@@ -3,7 +3,6 @@ package dev.grapevine.peer.replication;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.OrdererContact;
-import dev.grapevine.channel.Standing;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -11,31 +10,21 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.MemberPorts;
-import dev.grapevine.peer.supply.Duty;
-import dev.grapevine.peer.supply.SupplyState;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockPipeline;
-import dev.grapevine.state.BlockSource;
-import dev.grapevine.state.CatchUpProgress;
 import dev.grapevine.state.Lag;
 import dev.grapevine.state.Ledger;
-import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.StateContext;
 import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
 import dev.grapevine.state.deliver.OrderingNodes;
-import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
-import org.hyperledger.fabric.protos.gossip.Properties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,12 +34,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class JoinedChannel {
     private static final Logger log = LoggerFactory.getLogger(JoinedChannel.class);
-    /** The number of newest blocks whose origin is remembered. */
-    private static final int ORIGINS = 64;
 
     private final Scheduler scheduler;
     private final ChannelId id;
-    private final PkiId self;
     private final Ledger ledger;
     private final GossipChannel gossip;
     private final ConfigurationApplier configuration;
@@ -62,7 +48,6 @@ public final class JoinedChannel {
     private final Election election;
     private final LeaderWatch leaderWatch;
     private final AnnouncementDelay announcements;
-    private final Map<Long, BlockOrigin> origins = BoundedMap.ofLastPut(ORIGINS);
     private final Listeners<Boolean> leadership = new Listeners<>();
     private final Listeners<VerifiedBlock> arrivals = new Listeners<>();
     private final Listeners<VerifiedBlock> commits = new Listeners<>();
@@ -75,7 +60,6 @@ public final class JoinedChannel {
         MemberPorts ports = peer.ports().member();
         this.scheduler = ports.scheduler();
         this.id = opened.channel();
-        this.self = ports.self().pkiId();
         this.ledger = ledger;
         long incarnation = ports.incarnations().next(scheduler.wallNanos());
         this.configuration = new ConfigurationApplier(peer, opened);
@@ -109,7 +93,7 @@ public final class JoinedChannel {
                 peer.settings().deliver(),
                 peer.deliverContext(),
                 this::orderingNodes,
-                new OrderedBlocks(blocks, state, ledger, this::control),
+                new OrderedBlocks(blocks, state, ledger, this::supply),
                 () -> ordererUnreachable(peer.settings().election()));
         this.control = new DeliverControl(peer, gossip, blocks, state, deliver, ledger, entrance);
         this.election = Election.of(
@@ -151,7 +135,7 @@ public final class JoinedChannel {
         gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
 
         deliver.reach().onChange(control::review);
-        blocks.onVerified(this::verified);
+        blocks.onVerified((source, block) -> control.verified(source, block, left));
         blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
         blocks.onCommit(block -> deliver.check().exists(block.number()));
         blocks.onCommit(block -> announcements.reached(block.number() + 1));
@@ -166,7 +150,6 @@ public final class JoinedChannel {
             control.review();
             lags.tell(state.lag());
         });
-        configuration.onApplied(JoinedChannel::logOrganisations);
         configuration.onApplied(settings -> warnOfSmallHeap());
         configuration.onApplied(settings -> gossip.configure(settings.joinMessage()));
         configuration.onApplied(
@@ -177,41 +160,8 @@ public final class JoinedChannel {
         configuration.onApplied(configurations::tell);
     }
 
-    /** The words are Fabric's, because deployment tools wait for them. */
-    private static void logOrganisations(ChannelSettings settings) {
-        log.info(
-                "Joining gossip network of channel {} with {} organizations",
-                settings.channel(),
-                settings.organisations().size());
-        settings.organisations().forEach((organisation, anchors) -> {
-            if (!anchors.isEmpty()) {
-                log.info(
-                        "Learning about the configured anchor peers of {} for channel {}: {}",
-                        organisation,
-                        settings.channel(),
-                        anchors.stream()
-                                .map(anchor -> "{" + anchor.host() + " " + anchor.port() + "}")
-                                .toList());
-            }
-        });
-    }
-
-    private void verified(BlockSource source, VerifiedBlock block) {
-        deliver.check().awaited().received(block.number());
-        if (source == BlockSource.PROGRAM && !left) {
-            control.shareFromApplication(block);
-        } else if (source == BlockSource.STATE_TRANSFER && !left) {
-            control.shareFetched(block);
-        } else if (source == BlockSource.ORDERING_SERVICE) {
-            orderer()
-                    .ifPresent(address -> origins.putIfAbsent(
-                            block.number(), new BlockOrigin(BlockOrigin.Way.ORDERING_SERVICE, address)));
-        }
-    }
-
     private void arrived(VerifiedBlock block, PkiId from) {
-        origins.putIfAbsent(block.number(), new BlockOrigin(BlockOrigin.Way.GOSSIP, from.hex()));
-        control.blockArrived(from);
+        control.blockArrived(block.number(), from);
         scheduler.attempt(() -> arrivals.tell(block));
     }
 
@@ -260,22 +210,12 @@ public final class JoinedChannel {
         control.lost(peer);
     }
 
-    /** The link to a peer has broken. */
-    void linkBroke(PkiId peer) {
-        gossip.linkBroke(peer);
-    }
-
     private void leadershipChanged(boolean leads) {
         if (left) {
             return;
         }
         control.leads(leads);
         scheduler.attempt(() -> leadership.tell(leads));
-    }
-
-    /** This peer has begun to shut down. */
-    void handOver() {
-        control.review();
     }
 
     /** Reports that an orderer has accepted a transaction from this peer's gateway, which submitted it at this ledger height. */
@@ -287,14 +227,6 @@ public final class JoinedChannel {
     void withdrawChaincodes() {
         updateChaincodes(List.of());
         withdrawn = true;
-    }
-
-    boolean lacksStateInfo() {
-        return gossip.lacksStateInfo();
-    }
-
-    private DeliverControl control() {
-        return control;
     }
 
     /** The stream would only occupy memory, and another peer of the organisation may be able to go on. */
@@ -332,6 +264,18 @@ public final class JoinedChannel {
         return blocks;
     }
 
+    public GossipChannel gossip() {
+        return gossip;
+    }
+
+    public StateTransfer state() {
+        return state;
+    }
+
+    public DeliverControl supply() {
+        return control;
+    }
+
     public ChannelExtension extension() {
         return extension;
     }
@@ -350,37 +294,6 @@ public final class JoinedChannel {
         return gossip.peers();
     }
 
-    /** Returns the {@link #peers()} that also validate transactions, store private data and serve clients. */
-    public List<ChannelPeer> wholePeers() {
-        return gossip.wholePeers();
-    }
-
-    public boolean isBlocksOnly(PkiId member) {
-        return gossip.isBlocksOnly(member);
-    }
-
-    /** The properties in the last state info of a peer, alive or dead; empty if there is none, or if the peer has left the channel. */
-    Optional<Properties> lastPropertiesOf(PkiId peer) {
-        return gossip.propertiesOf(peer);
-    }
-
-    /** The role of this peer, or the one that another peer of its organisation announces. */
-    public SupplyRole roleOf(PkiId peer) {
-        return peer.equals(self) ? control.decision().role() : gossip.roles().of(peer);
-    }
-
-    public OrdererContact contactOf(PkiId peer) {
-        return peer.equals(self) ? control.decision().contact() : gossip.roles().contactOf(peer);
-    }
-
-    public void announce(Standing standing) {
-        gossip.roles().announce(standing);
-    }
-
-    public Optional<Standing> standingOf(PkiId peer) {
-        return gossip.roles().standingOf(peer);
-    }
-
     /** Whether another living peer is in the channel. */
     boolean hasPeer(NetworkMember member) {
         return gossip.peer(member.pkiId()).isPresent();
@@ -391,77 +304,9 @@ public final class JoinedChannel {
         return election.isLeader();
     }
 
-    public SupplyState supply() {
-        return control.present().state();
-    }
-
-    /** Says whether this peer pulls new blocks, and why. */
-    public Duty duty() {
-        return control.decision().duty();
-    }
-
-    /** Whether the organisation has Go peers to which this peer, by its settings, pushes no blocks. */
-    public boolean leavesOutGoPeers() {
-        return !gossip.includesGoPeers() && !gossip.goPeers().isEmpty();
-    }
-
-    /** Whether any label of {@code peer.gossip.zone} counts in this channel. */
-    public boolean hasZones() {
-        return gossip.zones().areInForce();
-    }
-
-    /** Says why new blocks may exist that no stream of this organisation brings. */
-    public Optional<String> sourceDoubt() {
-        return control.doubt();
-    }
-
-    /** A height of other peers, while this peer is ten seconds behind them. */
-    public OptionalLong trailedHeight() {
-        return state.trailedHeight();
-    }
-
-    /** Names the orderer or the peer on which this peer depends for new blocks. */
-    public Optional<String> source() {
-        return control.source();
-    }
-
-    /** The Go peers of this organisation that stay behind this peer. */
-    public List<ChannelPeer> stragglers() {
-        return control.stragglers();
-    }
-
-    /** Names the last failure of each orderer, while this peer reaches none. */
-    public String ordererFailures() {
-        return deliver.reach().failures();
-    }
-
     /** The leader of our zone here, as far as we know. */
     public Optional<PkiId> leader() {
         return election.leader();
-    }
-
-    /** The address of the ordering node that this peer reads from; empty while it does not. */
-    public Optional<String> orderer() {
-        return deliver.source().map(OrdererEndpoint::address);
-    }
-
-    /** The origins of the newest blocks, by their numbers; those that had to be asked for are not among them. */
-    public Map<Long, BlockOrigin> origins() {
-        return Map.copyOf(origins);
-    }
-
-    /** The newest block that this peer has handed to each other one. */
-    public Map<PkiId, Long> handedOn() {
-        return gossip.handedOn();
-    }
-
-    /** Why it commits nothing more, such as a fork or a failing disk; empty while it does. */
-    public Optional<String> haltReason() {
-        return blocks.haltReason();
-    }
-
-    public Heights heights() {
-        return state.heights();
     }
 
     /** Returns how many blocks another peer lacks of the highest height, or 0 if its announcement may just be on its way. */
@@ -469,17 +314,7 @@ public final class JoinedChannel {
         return announcements.lagOf(other.ledgerHeight(), highest);
     }
 
-    /** The progress of catching up, while this peer is far behind. */
-    public Optional<CatchUpProgress> catchUp() {
-        return state.catchUp();
-    }
-
-    /** Whether this peer knows its chain to be outdated. */
-    public Lag lag() {
-        return state.lag();
-    }
-
-    /** Told when {@link #lag} may have changed. */
+    /** Told when {@link StateTransfer#lag} may have changed. */
     public Listeners<Lag> lags() {
         return lags;
     }

@@ -80,7 +80,7 @@ public final class PeerNode extends Member {
 
             @Override
             public void linkBroke(NetworkMember member) {
-                channels().forEach(channel -> channel.linkBroke(member.pkiId()));
+                channels().forEach(channel -> channel.gossip().linkBroke(member.pkiId()));
             }
         });
     }
@@ -151,7 +151,7 @@ public final class PeerNode extends Member {
     /** Asks other peers to stand in, because this peer will stop. It keeps pulling meanwhile. */
     public void handOver() {
         handingOver = true;
-        channels().forEach(JoinedChannel::handOver);
+        channels().forEach(channel -> channel.supply().review());
     }
 
     boolean isHandingOver() {
@@ -223,7 +223,8 @@ public final class PeerNode extends Member {
 
     /** Whether a member says in any joined channel that it only replicates blocks. */
     public boolean isBlocksOnly(PkiId member) {
-        return channels.values().stream().anyMatch(channel -> !channel.hasLeft() && channel.isBlocksOnly(member));
+        return channels.values().stream()
+                .anyMatch(channel -> !channel.hasLeft() && channel.gossip().isBlocksOnly(member));
     }
 
     /**

@@ -106,7 +106,7 @@ public final class Rejoin {
         return siblings.stream()
                 .filter(peer -> peer.member().hasExternalEndpoint()
                         || !membership.self().hasExternalEndpoint())
-                .flatMap(peer -> channel.standingOf(peer.pkiId()).stream())
+                .flatMap(peer -> channel.gossip().roles().standingOf(peer.pkiId()).stream())
                 .anyMatch(standing -> standing.isReady() && standing.isSound());
     }
 
@@ -136,7 +136,7 @@ public final class Rejoin {
         if (!knowsMembers && hasFoundMembers(channels)) {
             knowsMembers = true;
             channels.forEach(
-                    channel -> goals.put(channel.id(), channel.heights().known()));
+                    channel -> goals.put(channel.id(), channel.state().heights().known()));
         }
         if (channels.isEmpty() || (knowsMembers && channels.stream().allMatch(this::hasCaughtUp))) {
             done = true;
@@ -169,7 +169,10 @@ public final class Rejoin {
         viewSize = size;
         return awaited.isEmpty()
                 && stableLooks
-                        >= (channels.stream().anyMatch(JoinedChannel::lacksStateInfo) ? STABLE_WITH_GAPS : STABLE);
+                        >= (channels.stream()
+                                        .anyMatch(channel -> channel.gossip().lacksStateInfo())
+                                ? STABLE_WITH_GAPS
+                                : STABLE);
     }
 
     private boolean hasCaughtUp(JoinedChannel channel) {

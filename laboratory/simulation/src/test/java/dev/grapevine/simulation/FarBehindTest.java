@@ -164,7 +164,8 @@ class FarBehindTest {
 
         scenario.allBlocksArriveWithin(Duration.ofSeconds(10));
         assertThat(scenario.peers())
-                .filteredOn(peer -> peer.channel().orElseThrow().orderer().isPresent())
+                .filteredOn(
+                        peer -> peer.channel().orElseThrow().supply().orderer().isPresent())
                 .contains(scenario.leader(ORG1))
                 .as("a leader that announces no role has one stand-in")
                 .hasSize(leaderHasExtensions ? 1 : 2);
@@ -180,7 +181,7 @@ class FarBehindTest {
         scenario.network().cutOffFromOrdering(List.of(follower));
         scenario.network().run(Duration.ofSeconds(90));
 
-        assertThat(follower.channel().orElseThrow().lag()).isEqualTo(Lag.UNSERVED);
+        assertThat(follower.channel().orElseThrow().state().lag()).isEqualTo(Lag.UNSERVED);
         assertThat(failures.get())
                 .map(ActiveCondition::reason)
                 .singleElement()

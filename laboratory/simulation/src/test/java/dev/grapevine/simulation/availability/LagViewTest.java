@@ -45,9 +45,9 @@ class LagViewTest extends OneOrganisation {
 
         scenario.order(300);
         network.run(Duration.ofSeconds(5));
-        assertThat(slow.channel().orElseThrow().lag()).isEqualTo(Lag.FAR);
+        assertThat(slow.channel().orElseThrow().state().lag()).isEqualTo(Lag.FAR);
 
         network.run(A_WHILE);
-        assertThat(slow.channel().orElseThrow().lag()).isEqualTo(Lag.NONE);
+        assertThat(slow.channel().orElseThrow().state().lag()).isEqualTo(Lag.NONE);
     }
 }

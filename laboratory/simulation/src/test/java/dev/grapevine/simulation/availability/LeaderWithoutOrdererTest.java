@@ -95,7 +95,7 @@ class LeaderWithoutOrdererTest {
     }
 
     private static boolean isCutOff(SimulatedPeer peer) {
-        return peer.channel().orElseThrow().supply() == SupplyState.BYPASSED;
+        return peer.channel().orElseThrow().supply().report().state() == SupplyState.BYPASSED;
     }
 
     @ParameterizedTest

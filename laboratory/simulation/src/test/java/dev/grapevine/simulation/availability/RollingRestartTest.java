@@ -143,7 +143,7 @@ class RollingRestartTest {
     }
 
     private static void announce(SimulatedPeer peer, Standing standing) {
-        peer.loop().execute(() -> peer.channel().orElseThrow().announce(standing));
+        peer.loop().execute(() -> peer.channel().orElseThrow().gossip().roles().announce(standing));
     }
 
     private static boolean hasLeft(SimulatedPeer peer, SimulatedPeer viewer) {

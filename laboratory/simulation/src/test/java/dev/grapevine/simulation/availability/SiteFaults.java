@@ -56,7 +56,8 @@ final class SiteFaults {
     /** Runs one of these faults with right labels and without any, and compares the delays. */
     static void compare(long seed, Fault... faults) {
         SiteFaults labelled = new SiteFaults(seed, true, List.of(faults)).run();
-        assertThat(labelled.victim.channel().orElseThrow().hasZones()).isTrue();
+        assertThat(labelled.victim.channel().orElseThrow().gossip().zones().areInForce())
+                .isTrue();
         labelled.sites.assertKeepsUpWith(new SiteFaults(seed, false, List.of(faults)).run().sites, labelled);
     }
 

@@ -41,7 +41,8 @@ class StandInTest extends OneOrganisation {
         peers.get(0).crash();
 
         scenario.within(A_WHILE, "the leader's death", () -> !peers.get(1).believesAlive(peers.get(0)));
-        assertThat(peers.get(1).channel().orElseThrow().duty().pulls()).isTrue();
+        assertThat(peers.get(1).channel().orElseThrow().supply().report().duty().pulls())
+                .isTrue();
     }
 
     @Test

@@ -75,11 +75,11 @@ public record NetworkView(PkiId self, PeerList peers, List<Channel> channels) {
                 joined.id(),
                 joined.settings().block(),
                 joined.isLeader() ? Optional.of(self) : joined.leader(),
-                joined.orderer(),
-                joined.haltReason(),
+                joined.supply().orderer(),
+                joined.blocks().haltReason(),
                 members,
-                joined.origins(),
-                joined.handedOn(),
+                joined.supply().origins(),
+                joined.gossip().handedOn(),
                 ValidatingChannel.of(joined)
                         .privateData()
                         .map(PrivateDataExchange::missing)

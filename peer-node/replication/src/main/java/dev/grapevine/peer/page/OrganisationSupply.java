@@ -21,9 +21,9 @@ final class OrganisationSupply {
     /** Takes the live peers of the organisation, including this one. */
     OrganisationSupply(JoinedChannel channel, List<PkiId> peers) {
         this.channel = channel;
-        peers.stream().filter(peer -> channel.roleOf(peer).supplies()).forEach(suppliers::add);
+        peers.stream().filter(peer -> channel.supply().roleOf(peer).supplies()).forEach(suppliers::add);
         List<PkiId> silent = peers.stream()
-                .filter(peer -> channel.roleOf(peer) == SupplyRole.UNKNOWN)
+                .filter(peer -> channel.supply().roleOf(peer) == SupplyRole.UNKNOWN)
                 .toList();
         channel.leader().filter(silent::contains).ifPresent(suppliers::add);
         if (suppliers.isEmpty()) {
@@ -34,7 +34,7 @@ final class OrganisationSupply {
     }
 
     BlockSupply of(PkiId peer) {
-        SupplyRole announced = channel.roleOf(peer);
+        SupplyRole announced = channel.supply().roleOf(peer);
         BlockSupply.Builder supply =
                 BlockSupply.newBuilder().setRole(role(peer, announced)).setSupplier(suppliers.contains(peer));
         if (announced != SupplyRole.UNKNOWN) {
@@ -56,7 +56,7 @@ final class OrganisationSupply {
     }
 
     private Orderer contact(PkiId peer, SupplyRole announced) {
-        return switch (channel.contactOf(peer)) {
+        return switch (channel.supply().contactOf(peer)) {
             case REACHED -> Orderer.ORDERER_REACHED;
             case FAILING -> Orderer.ORDERER_FAILING;
             case UNSTATED -> announced == SupplyRole.FOLLOWING ? Orderer.ORDERER_NOT_TRIED : Orderer.ORDERER_UNKNOWN;

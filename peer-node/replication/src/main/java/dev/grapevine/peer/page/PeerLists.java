@@ -6,6 +6,7 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.peer.replication.Departure;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.replication.SupplyReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.ListedPeer;
@@ -102,7 +103,9 @@ public final class PeerLists {
                 row.setSupply(supply.of(peer.pkiId()));
             }
             if (peer.pkiId().equals(node.membership().self().pkiId())) {
-                row.getSupplyBuilder().setDuty(channel.duty().name()).setExplanation(explain(channel));
+                row.getSupplyBuilder()
+                        .setDuty(channel.supply().report().duty().name())
+                        .setExplanation(explain(channel));
             }
             rows.add(row);
         }
@@ -116,14 +119,15 @@ public final class PeerLists {
     }
 
     private String explain(JoinedChannel channel) {
-        String goPeers = channel.leavesOutGoPeers()
+        SupplyReport supply = channel.supply().report();
+        String goPeers = supply.leavesOutGoPeers()
                 ? " It pushes no blocks to Go peers, because peer.deliveryclient.blockGossipEnabled is not set to true."
                 : "";
         boolean hasLabels = !node.membership().self().zone().isEmpty()
                 || channel.peers().stream()
                         .anyMatch(peer -> isOurs(peer) && !peer.member().zone().isEmpty());
-        String zones = hasLabels && !channel.hasZones() ? " " + NO_ZONE_COUNTS : "";
-        return channel.duty().describe() + "." + goPeers + zones;
+        String zones = hasLabels && !channel.gossip().zones().areInForce() ? " " + NO_ZONE_COUNTS : "";
+        return supply.duty().describe() + "." + goPeers + zones;
     }
 
     /** The roles of other organisations are left out, because anti-entropy does not keep them current. */
