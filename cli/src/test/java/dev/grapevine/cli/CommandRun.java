@@ -2,6 +2,7 @@ package dev.grapevine.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -42,6 +43,13 @@ public record CommandRun(int exitCode, String out, String err) {
     /** Throws if the command would not take these arguments; runs nothing. */
     public static void parse(List<String> arguments) {
         Grapevine.newCommandLine().parseArgs(arguments.toArray(String[]::new));
+    }
+
+    /** Parses each line of the output as a JSON object. */
+    public List<ObjectNode> jsonLines() {
+        return out.lines()
+                .map(line -> (ObjectNode) new CommandRun(exitCode, line, err).json())
+                .toList();
     }
 
     /** Parses the output as JSON. */

@@ -87,6 +87,12 @@ public final class DeliveredChain implements GoPeerBlocks {
         }
     }
 
+    /** Waits for a block that the peer is known to have. */
+    public Block readExisting(long number) throws IOException {
+        knownHeight = Math.max(knownHeight, number + 1);
+        return read(number).orElseThrow(() -> new IOException("the peer no longer has block " + number));
+    }
+
     @Override
     public long height() throws IOException {
         try (Connection connection = connections.get()) {

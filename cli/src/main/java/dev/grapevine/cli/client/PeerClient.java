@@ -11,7 +11,9 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.common.Config;
@@ -85,9 +87,24 @@ public record PeerClient(Connection connection, Duration timeout) {
      * @param number unsigned; the largest there is stands for the newest block
      */
     public Block block(String channel, long number) {
+        Response response = askForBlock(channel, number);
+        requireSuccess(response);
+        return parse(response.getPayload(), Block.parser());
+    }
+
+    /** Returns a block, or passes on why QSCC does not serve it, as after a pruning or to a caller whom an ACL excludes. */
+    public Optional<Block> blockIfServed(String channel, long number, Consumer<String> refusal) {
+        Response response = askForBlock(channel, number);
+        if (response.getStatus() != OK) {
+            refusal.accept(response.getMessage());
+            return Optional.empty();
+        }
+        return Optional.of(parse(response.getPayload(), Block.parser()));
+    }
+
+    private Response askForBlock(String channel, long number) {
         ByteString text = ByteString.copyFromUtf8(Long.toUnsignedString(number));
-        return parse(
-                query(channel, "qscc", "GetBlockByNumber", ByteString.copyFromUtf8(channel), text), Block.parser());
+        return respond(channel, "qscc", "GetBlockByNumber", ByteString.copyFromUtf8(channel), text);
     }
 
     /**
@@ -103,6 +120,13 @@ public record PeerClient(Connection connection, Duration timeout) {
                 parse(query("", "cscc", "GetConfigBlock", ByteString.copyFromUtf8(channel)), Block.parser());
             default -> block(channel, number(which));
         };
+    }
+
+    /** Returns the first block that has a transaction with this ID. */
+    public Block blockOfTransaction(String channel, String id) {
+        return parse(
+                query(channel, "qscc", "GetBlockByTxID", ByteString.copyFromUtf8(channel), ByteString.copyFromUtf8(id)),
+                Block.parser());
     }
 
     private static long number(String which) {

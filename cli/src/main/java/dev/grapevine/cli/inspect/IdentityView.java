@@ -17,14 +17,14 @@ import javax.security.auth.x500.X500Principal;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /** An identity: MSP ID and PKI-ID always, the certificate's particulars when it parses. */
-final class IdentityView {
+public final class IdentityView {
     private IdentityView() {}
 
     static ObjectNode ofFile(Path file) {
         return of(Input.parse(file, SerializedIdentity.parser(), "msp.SerializedIdentity"));
     }
 
-    static ObjectNode of(SerializedIdentity identity) {
+    public static ObjectNode of(SerializedIdentity identity) {
         ObjectNode view = Json.object();
         view.put("msp_id", identity.getMspid());
         view.put("pki_id", PkiId.of(identity).hex());

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.ledger;
 
 import dev.grapevine.cli.channel.ChannelOption;
+import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.StateClient;
 import java.util.function.Consumer;
@@ -28,11 +29,19 @@ final class ChaincodeOptions {
         return node;
     }
 
+    String channel() {
+        return channel.name();
+    }
+
+    StateClient client(Connection connection) {
+        return new StateClient(connection, channel.name(), name);
+    }
+
     <T> T ask(Function<StateClient, T> question) {
-        return node.ask(connection -> question.apply(new StateClient(connection, channel.name(), name)));
+        return node.ask(connection -> question.apply(client(connection)));
     }
 
     void tell(Consumer<StateClient> request) {
-        node.tell(connection -> request.accept(new StateClient(connection, channel.name(), name)));
+        node.tell(connection -> request.accept(client(connection)));
     }
 }

@@ -5,9 +5,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.KeyText;
 import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.node.HandBackCommand;
-import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyState;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +26,7 @@ import picocli.CommandLine.Parameters;
             EraseCommand.class,
             ExplainCommand.class,
             HandBackCommand.class,
+            HistoryCommand.class,
             MissingCommand.class,
             PruneCommand.class,
             QueryCommand.class,
@@ -36,6 +35,7 @@ import picocli.CommandLine.Parameters;
             ReconcileCommand.class,
             RepairCommand.class,
             ReplayCommand.class,
+            ShowCommand.class,
             UncommittedCommand.class,
             VerifyLedgerCommand.class
         })
@@ -102,40 +102,5 @@ public final class LedgerCommand {
                 .put("block", key.getBlock())
                 .put("transaction", key.getTransaction());
         chaincode.node().print(json, before + ValueText.of(key.getValue()));
-    }
-
-    @Command(
-            name = "history",
-            description = {
-                "Show the history of a chaincode's keys, newest change first.",
-                "Each change is shown with its transaction's position" + " (block:index), timestamp and ID."
-            },
-            mixinStandardHelpOptions = true)
-    void history(
-            @Mixin ChaincodeOptions chaincode,
-            @Parameters(paramLabel = "KEY", arity = "1..*", converter = KeyText.class, description = "The keys.")
-                    List<String> keys) {
-        chaincode.tell(state -> keys.forEach(key -> state.history(key, change -> print(chaincode, key, change))));
-    }
-
-    private static void print(ChaincodeOptions chaincode, String key, KeyChange change) {
-        Instant time = Instant.ofEpochSecond(
-                change.getTimestamp().getSeconds(), change.getTimestamp().getNanos());
-        ObjectNode json = Json.object()
-                .put("key", key)
-                .put("block", change.getBlock())
-                .put("transaction", change.getTransaction())
-                .put("transaction_id", change.getTransactionId())
-                .put("timestamp", time.toString())
-                .put("deleted", change.getDeleted());
-        String text = "%s\t%d:%d\t%s\t%s\t%s"
-                .formatted(
-                        KeyText.of(key),
-                        change.getBlock(),
-                        change.getTransaction(),
-                        time,
-                        change.getTransactionId(),
-                        change.getDeleted() ? "(deleted)" : ValueText.of(change.getValue()));
-        chaincode.node().print(ValueText.put(json, "value", change.getValue()), text);
     }
 }

@@ -88,12 +88,9 @@ final class FakeEndorser extends EndorserGrpc.EndorserImplBase {
     /** The newest change of the key "large" fills an answer. */
     private static KeyChanges history(List<ByteString> arguments) {
         boolean isFull = arguments.get(2).toStringUtf8().equals("large")
-                && !arguments.get(arguments.size() - 1).toStringUtf8().equals("9:1");
+                && !arguments.get(arguments.size() - 1).toStringUtf8().equals("9:0");
         KeyChange.Builder change = isFull
-                ? KeyChange.newBuilder()
-                        .setBlock(9)
-                        .setTransaction(1)
-                        .setValue(ByteString.copyFromUtf8("v".repeat(2 << 20)))
+                ? KeyChange.newBuilder().setBlock(9).setValue(ByteString.copyFromUtf8("v".repeat(2 << 20)))
                 : KeyChange.newBuilder().setBlock(4).setValue(BLUE);
         return KeyChanges.newBuilder().addChanges(change).build();
     }

@@ -160,7 +160,7 @@ class NodeCommandsTest extends FakeNodeFixture {
                         .out()
                         .lines())
                 .map(change -> change.split("\t", -1)[1])
-                .containsExactly("9:1", "4:0");
+                .containsExactly("9:0", "4:0");
         CommandRun missing = run("ledger", "get", "-c", "lab", "-n", "assets", "a3");
         assertThat(missing.exitCode()).isEqualTo(1);
         assertThat(missing.err()).contains("there is no key 'a3'");

@@ -3,6 +3,8 @@ package dev.grapevine.cli.ledger;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.server.Ports;
@@ -106,6 +108,46 @@ class PruneCommandTest {
                                 folder.resolve("archive/lab").toString())
                         .out())
                 .startsWith("25 blocks, no differences");
+    }
+
+    @Test
+    void aPrunedPeerRefusesAnIncompleteExportAndSaysThatWritersAreUnknown() throws IOException {
+        RecordedNetwork.unpack("go-peer/crypto.zip", folder);
+        RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
+        try (NodeResources resources = NodeResources.create(1, 2);
+                GossipPeer peer = start(resources)) {
+            eventually(() ->
+                    assertThat(run("User1", "ledger show --to 30").exitCode()).isZero());
+            JsonNode transaction = run("User1", "ledger show --to 29 --json").jsonLines().stream()
+                    .filter(line -> line.get("code").asText().equals("VALID"))
+                    .filter(line -> line.at("/rwsets/0/writes/0").has("key"))
+                    .findFirst()
+                    .orElseThrow();
+            String history =
+                    "ledger history -n " + transaction.at("/rwsets/0/chaincode").asText() + " "
+                            + transaction.at("/rwsets/0/writes/0/key").asText();
+            assertThat(Iterables.getLast(run("User1", history + " --json").jsonLines())
+                            .get("writer"))
+                    .isEqualTo(transaction.get("creator"));
+            assertThat(run("User1", history).out().strip())
+                    .endsWith(transaction.at("/creator/subject").asText());
+
+            assertThat(run("Admin", "ledger prune --below 30").exitCode()).isZero();
+
+            CommandRun export = run("User1", "ledger show --from 0");
+            assertThat(export.exitCode()).isEqualTo(1);
+            assertThat(export.err()).contains("lacks the blocks before 30", "Resume with --from 0:0");
+            assertThat(run(
+                                    "User1",
+                                    "ledger show "
+                                            + transaction.get("transaction_id").asText())
+                            .err())
+                    .contains("First available block = [30]");
+            CommandRun changes = run("User1", history);
+            assertThat(changes.exitCode()).isZero();
+            assertThat(changes.out().strip()).endsWith("(unknown writer)");
+            assertThat(changes.err()).contains("Some writers are unknown", "First available block = [30]");
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.grapevine.cli.reads;
 import static dev.grapevine.cli.reads.Workload.KEY;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.reads.Outcome.Refusal;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** The commands that print what a peer's ledger holds. */
@@ -32,7 +34,12 @@ final class CommandReads {
                 lines("ledger list", Workload.SECRET, OF_PRIVATE_DATA, CHAINCODE, PRIVATE),
                 lines("ledger query", "", OF_STATE, CHAINCODE, Workload.SELECTOR),
                 lines("ledger query", Workload.SECRET, OF_PRIVATE_DATA, CHAINCODE, PRIVATE, Workload.SELECTOR),
-                lines("ledger history", "", Set.of(Need.STATE, Need.HISTORY), CHAINCODE, KEY),
+                Read.stream("command ledger history", "", Set.of(Need.STATE, Need.HISTORY), CommandReads::changes),
+                Read.stream(
+                        "command ledger history",
+                        "writers",
+                        Set.of(Need.STATE, Need.HISTORY, Need.CODES, Need.OLD_BLOCKS),
+                        CommandReads::writers),
                 lines("chaincode query", "", Set.of(Need.STATE, Need.APPROVAL, Need.ANY_PEER), CHAINCODE, KEY),
                 Read.of(
                         "command chaincode list",
@@ -49,12 +56,24 @@ final class CommandReads {
                     span.name(),
                     span.needsWithReasons(),
                     span.invalid().id()));
+            reads.add(lines("ledger show", span.name(), span.needs(), "--from=" + span.first(), "--to=" + span.last()));
+            reads.add(lines(
+                    "ledger show",
+                    span.name(span.invalid()),
+                    span.needs(),
+                    span.invalid().id()));
+            reads.add(lines(
+                    "ledger show",
+                    span.name(span.valid()),
+                    span.needs(),
+                    span.valid().place().toString()));
             reads.add(Read.of(
                     "command channel fetch",
                     span.name(),
                     span.needs(),
                     node -> fetch(node, span.valid().place().block())));
         }
+        reads.add(lines("ledger show", "to the end", Set.of(Need.CHAIN, Need.CODES, Need.OLD_BLOCKS), "--from=0"));
         reads.add(Read.of("command ledger conflicts", "", SystemChaincodeReads.OF_ALL_REASONS, node -> {
             JsonNode conflicts = json(node, "ledger conflicts");
             SystemChaincodeReads.requireWholeCount(
@@ -74,6 +93,26 @@ final class CommandReads {
                 requireSuccess(run);
             }
         });
+    }
+
+    /** A pruned peer has the changes without their writers. */
+    private static void changes(Node node, Consumer<String> answer) throws Refusal, IOException {
+        CommandRun run = run(node, "ledger history", CHAINCODE, KEY);
+        for (ObjectNode change : run.jsonLines()) {
+            answer.accept(change.without("writer").toString());
+        }
+        requireSuccess(run);
+    }
+
+    private static void writers(Node node, Consumer<String> answer) throws Refusal, IOException {
+        CommandRun run = run(node, "ledger history", CHAINCODE, KEY);
+        for (ObjectNode change : run.jsonLines()) {
+            if (change.required("writer").isNull()) {
+                throw new Refusal(run.err());
+            }
+            answer.accept(change.toString());
+        }
+        requireSuccess(run);
     }
 
     private static JsonNode json(Node node, String command, String... arguments) throws Refusal, IOException {

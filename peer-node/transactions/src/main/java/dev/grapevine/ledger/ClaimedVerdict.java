@@ -84,7 +84,8 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
         return Byte.toUnsignedInt(codes.byteAt(index));
     }
 
-    private static String name(int code) {
+    /** Returns the name of a validation code, or its number if Fabric defines none. */
+    public static String name(int code) {
         TxValidationCode known = TxValidationCode.forNumber(code);
         return known == null ? "code " + code : known.name();
     }

@@ -104,7 +104,8 @@ public final class TransactionReader {
         return EntryParts.action(EntryParts.of(entry).invocation());
     }
 
-    private static List<ByteString> arguments(FieldSpan invocation) {
+    /** Returns the function and its arguments, given {@link EntryParts#invocation}. */
+    public static List<ByteString> arguments(FieldSpan invocation) {
         FieldSpan call = invocation
                 .last(ChaincodeActionPayload.CHAINCODE_PROPOSAL_PAYLOAD_FIELD_NUMBER)
                 .last(ChaincodeProposalPayload.INPUT_FIELD_NUMBER);
@@ -154,7 +155,8 @@ public final class TransactionReader {
                 isDelete ? ByteString.EMPTY : write.bytes(KVWrite.VALUE_FIELD_NUMBER));
     }
 
-    private static Optional<ChaincodeEvent> event(Fields action, String id, Height place) {
+    /** Returns the event in a protos.ChaincodeAction. */
+    public static Optional<ChaincodeEvent> event(Fields action, String id, Height place) {
         Fields event = EntryParts.event(action);
         String name = text(event, EVENT_NAME_FIELD_NUMBER);
         return name.isEmpty()

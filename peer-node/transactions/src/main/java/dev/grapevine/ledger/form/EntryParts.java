@@ -60,11 +60,18 @@ public record EntryParts(FieldSpan payload, Fields header) {
 
     /** Returns the creator's msp.SerializedIdentity. */
     public Fields creator() {
-        return read(
-                IDENTITY,
-                payload.last(Payload.HEADER_FIELD_NUMBER, Header.SIGNATURE_HEADER_FIELD_NUMBER)
-                        .last(SignatureHeader.CREATOR_FIELD_NUMBER)
-                        .bytes());
+        return identity(serialisedCreator());
+    }
+
+    public ByteString serialisedCreator() {
+        return payload.last(Payload.HEADER_FIELD_NUMBER, Header.SIGNATURE_HEADER_FIELD_NUMBER)
+                .last(SignatureHeader.CREATOR_FIELD_NUMBER)
+                .bytes();
+    }
+
+    /** Reads an msp.SerializedIdentity. */
+    public static Fields identity(ByteString serialised) {
+        return read(IDENTITY, serialised);
     }
 
     /** Returns the protos.Transaction, which is empty unless the entry invokes a chaincode. */

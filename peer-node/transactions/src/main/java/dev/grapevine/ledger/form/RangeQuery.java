@@ -43,7 +43,7 @@ public record RangeQuery(
         return keys.messages(KVRWSet.RANGE_QUERIES_INFO_FIELD_NUMBER, RangeQuery::of);
     }
 
-    private static RangeQuery of(Fields query) {
+    static RangeQuery of(Fields query) {
         Fields raw = query.message(RangeQueryInfo.RAW_READS_FIELD_NUMBER);
         Fields summary = query.message(RangeQueryInfo.READS_MERKLE_HASHES_FIELD_NUMBER);
         return new RangeQuery(

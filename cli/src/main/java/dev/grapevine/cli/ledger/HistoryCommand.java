@@ -1,0 +1,87 @@
+package dev.grapevine.cli.ledger;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.KeyText;
+import dev.grapevine.cli.ValueText;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.client.StateClient;
+import dev.grapevine.cli.ledger.Signers.Signer;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.state.KeyChange;
+import dev.grapevine.proto.time.ClaimedTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Prints the changes of keys. The peer's history does not store who wrote them, so each writer is read from the change's block. */
+@Command(
+        name = "history",
+        description = {
+            "Show the history of a chaincode's keys, newest change first.",
+            "Each change has its transaction's position (block:index), timestamp and ID, the value and the writer.",
+            "A timestamp is the client's claim."
+        },
+        mixinStandardHelpOptions = true)
+final class HistoryCommand implements Runnable {
+    @Mixin
+    private ChaincodeOptions chaincode = new ChaincodeOptions();
+
+    @Parameters(paramLabel = "KEY", arity = "1..*", converter = KeyText.class, description = "The keys.")
+    private List<String> keys = new ArrayList<>();
+
+    private final Signers signers = new Signers();
+    private boolean lacksWriters;
+
+    @Override
+    public void run() {
+        chaincode.node().tell(connection -> {
+            StateClient state = chaincode.client(connection);
+            PeerClient peer = new PeerClient(connection);
+            keys.forEach(key -> state.history(key, change -> print(key, change, writer(peer, change))));
+        });
+    }
+
+    /** Finds the transaction by its position, because its ID may also be that of an invalid transaction before it. */
+    private Optional<Signer> writer(PeerClient peer, KeyChange change) {
+        return peer.blockIfServed(chaincode.channel(), change.getBlock(), this::explainUnknownWriter)
+                .map(block -> ShownTransaction.at(block, change.getTransaction()))
+                .map(transaction -> signers.of(transaction.creator().orElse(ByteString.EMPTY)));
+    }
+
+    private void explainUnknownWriter(String refusal) {
+        if (!lacksWriters) {
+            lacksWriters = true;
+            chaincode
+                    .node()
+                    .output()
+                    .remark("Some writers are unknown, because the peer refused their blocks: " + refusal);
+        }
+    }
+
+    private void print(String key, KeyChange change, Optional<Signer> writer) {
+        String time = ClaimedTime.of(change.getTimestamp()).toString();
+        ObjectNode json = Json.object()
+                .put("key", key)
+                .put("block", change.getBlock())
+                .put("transaction", change.getTransaction())
+                .put("transaction_id", change.getTransactionId())
+                .put("timestamp", time)
+                .put("deleted", change.getDeleted());
+        ValueText.put(json, "value", change.getValue())
+                .set("writer", writer.map(Signer::json).orElse(null));
+        String text = String.join(
+                "\t",
+                KeyText.of(key),
+                new Height(change.getBlock(), change.getTransaction()).toString(),
+                time,
+                KeyText.of(change.getTransactionId()),
+                change.getDeleted() ? "(deleted)" : KeyText.of(ValueText.of(change.getValue())),
+                writer.map(Signer::text).orElse("(unknown writer)"));
+        chaincode.node().print(json, text);
+    }
+}

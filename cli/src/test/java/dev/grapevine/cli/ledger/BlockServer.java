@@ -1,0 +1,124 @@
+package dev.grapevine.cli.ledger;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.script.Invocation;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockchainInfo;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.hyperledger.fabric.protos.peer.ChaincodeInvocationSpec;
+import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
+import org.hyperledger.fabric.protos.peer.DeliverGrpc;
+import org.hyperledger.fabric.protos.peer.DeliverResponse;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.Proposal;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+
+/** Serves any blocks through Deliver and QSCC, and can break its stream. Its index finds every transaction ID in the last block. */
+final class BlockServer implements AutoCloseable {
+    final List<Block> blocks = new CopyOnWriteArrayList<>();
+
+    /** Deliver calls {@link #failure} in place of sending this block. */
+    volatile int failingBlock = -1;
+
+    volatile Consumer<StreamObserver<DeliverResponse>> failure = StreamObserver::onCompleted;
+
+    private final Server server;
+
+    BlockServer() throws IOException {
+        server = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), InsecureServerCredentials.create())
+                .addService(new Queries())
+                .addService(new Stream())
+                .build()
+                .start();
+    }
+
+    String address() {
+        return "localhost:" + server.getPort();
+    }
+
+    @Override
+    public void close() {
+        server.shutdownNow();
+    }
+
+    private final class Queries extends EndorserGrpc.EndorserImplBase {
+        @Override
+        public void processProposal(SignedProposal signed, StreamObserver<ProposalResponse> client) {
+            ByteString payload = Invocation.parse(signed.getProposalBytes(), Proposal.parser())
+                    .getPayload();
+            ByteString input =
+                    Invocation.parse(payload, ChaincodeProposalPayload.parser()).getInput();
+            List<ByteString> words = Invocation.parse(input, ChaincodeInvocationSpec.parser())
+                    .getChaincodeSpec()
+                    .getInput()
+                    .getArgsList();
+            ByteString answer = switch (words.get(0).toStringUtf8()) {
+                case "GetChainInfo" ->
+                    BlockchainInfo.newBuilder().setHeight(blocks.size()).build().toByteString();
+                case "GetBlockByNumber" ->
+                    blocks.get(Integer.parseInt(words.get(2).toStringUtf8())).toByteString();
+                default -> blocks.get(blocks.size() - 1).toByteString();
+            };
+            client.onNext(ProposalResponse.newBuilder()
+                    .setResponse(Response.newBuilder().setStatus(200).setPayload(answer))
+                    .build());
+            client.onCompleted();
+        }
+    }
+
+    private final class Stream extends DeliverGrpc.DeliverImplBase {
+        @Override
+        public StreamObserver<Envelope> deliver(StreamObserver<DeliverResponse> client) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(Envelope request) {
+                    ByteString seek = Invocation.parse(request.getPayload(), Payload.parser())
+                            .getData();
+                    send(
+                            (int) Invocation.parse(seek, SeekInfo.parser())
+                                    .getStart()
+                                    .getSpecified()
+                                    .getNumber(),
+                            client);
+                }
+
+                @Override
+                public void onError(Throwable hangUp) {
+                    // The client hangs up when it has its last block.
+                }
+
+                @Override
+                public void onCompleted() {
+                    // The stream stays open at the end of the chain.
+                }
+            };
+        }
+
+        private void send(int first, StreamObserver<DeliverResponse> client) {
+            for (int number = first; number < blocks.size(); number++) {
+                if (number == failingBlock) {
+                    failure.accept(client);
+                    return;
+                }
+                client.onNext(DeliverResponse.newBuilder()
+                        .setBlock(blocks.get(number))
+                        .build());
+            }
+        }
+    }
+}
