@@ -83,6 +83,8 @@ public final class RecordedLedger implements AutoCloseable {
         trust.apply(RecordedChain.CHANNEL, CONFIG, 0);
         channels = new ServedChannels(folder, directory.lifecycles());
         channels.add(new ServedChannel(stored, executor, trust, peer));
+        // The peer has no state until another thread has validated the genesis block.
+        commit((int) stored.chain().height());
     }
 
     /** A peer that has joined with the snapshot after the last block. */
@@ -116,10 +118,8 @@ public final class RecordedLedger implements AutoCloseable {
         Executor broken = task -> {
             throw new UndecidableException("the test forbids it");
         };
-        RecordedLedger ledger = new RecordedLedger(
+        return new RecordedLedger(
                 folder, null, new ValidationSettings(VALIDATION.database(), VALIDATION.provider(), broken));
-        ledger.commit(1);
-        return ledger;
     }
 
     /** Commits blocks up to this height and waits for their verdicts. */
