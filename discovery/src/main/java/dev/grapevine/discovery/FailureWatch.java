@@ -98,9 +98,9 @@ final class FailureWatch {
         }
     }
 
-    /** Nothing listens where it was: it has ended. The others are told. */
+    /** Nothing listens where it was: it has ended. The others are told. A peer that leaves closes its port sooner than its leave message is verified. */
     void refused(PkiId pkiId) {
-        if (table.isAlive(pkiId) && isProbed(pkiId)) {
+        if (table.isAlive(pkiId) && isProbed(pkiId) && !swim.mayBeLeaving(pkiId)) {
             swim.doubt(pkiId);
             bury(pkiId, "its port is closed", Ending.REFUSED);
         }
@@ -139,6 +139,8 @@ final class FailureWatch {
                 .ifPresent(known -> known.outdate(time, ports.scheduler().wallNanos()));
         if (table.isAlive(pkiId)) {
             bury(pkiId, "it sent a leave message", Ending.LEFT);
+        } else {
+            table.leftAfterAll(pkiId);
         }
     }
 

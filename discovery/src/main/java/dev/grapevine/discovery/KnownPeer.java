@@ -117,6 +117,11 @@ final class KnownPeer {
         return ending;
     }
 
+    /** Whether this node has declared the peer dead without a leave message. */
+    boolean hasFailed() {
+        return ending == Ending.SILENT || ending == Ending.REFUSED;
+    }
+
     void ended(Ending how) {
         ending = how;
     }

@@ -37,6 +37,11 @@ final class ListenerList implements MembershipListener {
     }
 
     @Override
+    public void leftAfterAll(NetworkMember member) {
+        List.copyOf(listeners).forEach(listener -> scheduler.attempt(() -> listener.leftAfterAll(member)));
+    }
+
+    @Override
     public void linkBroke(NetworkMember member) {
         List.copyOf(listeners).forEach(listener -> scheduler.attempt(() -> listener.linkBroke(member)));
     }

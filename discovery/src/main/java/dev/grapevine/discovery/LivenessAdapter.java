@@ -16,9 +16,9 @@ import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.SigningQueue;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -110,6 +110,13 @@ final class LivenessAdapter implements LivenessPorts {
     }
 
     @Override
+    public Optional<Timestamp> lastBeforeFailure(PkiId peer) {
+        return table.find(peer)
+                .filter(KnownPeer::hasFailed)
+                .map(known -> known.last().time());
+    }
+
+    @Override
     public Pending<SignedGossipMessage> sign(Extension statement) {
         return signing.sign(Extensions.message(statement).message());
     }
@@ -154,6 +161,13 @@ final class LivenessAdapter implements LivenessPorts {
     }
 
     @Override
+    public boolean isVerifyingFarewell(PkiId peer) {
+        return verifier.beingChecked.values().stream()
+                .flatMap(statement -> statement.extension().stream())
+                .anyMatch(said -> said.getFarewell().getPeer().equals(peer.bytes()));
+    }
+
+    @Override
     public void afterChecks(Runnable task) {
         ports.workers().submit(() -> true, (done, failure) -> task.run());
     }
@@ -173,7 +187,7 @@ final class LivenessAdapter implements LivenessPorts {
 
         private final Logger log = LoggerFactory.getLogger(StatementVerifier.class);
         private final NodePorts ports;
-        private final Set<ByteString> beingChecked = new HashSet<>();
+        private final Map<ByteString, SignedGossipMessage> beingChecked = new HashMap<>();
 
         StatementVerifier(NodePorts ports) {
             this.ports = ports;
@@ -190,7 +204,7 @@ final class LivenessAdapter implements LivenessPorts {
                 return;
             }
             ByteString wire = statement.wire();
-            if (!beingChecked.add(wire)) {
+            if (beingChecked.putIfAbsent(wire, statement) != null) {
                 return;
             }
             Runnable release = source.hold();

@@ -20,6 +20,10 @@ public interface MembershipListener {
         left(member);
     }
 
+    /** The leave message of a peer has arrived after the peer was reported as {@link #failed}. */
+    @Internal
+    default void leftAfterAll(NetworkMember member) {}
+
     /** The link to a living peer has broken, so messages to and from it may be lost. The peer may have been killed. */
     @Internal
     default void linkBroke(NetworkMember member) {}

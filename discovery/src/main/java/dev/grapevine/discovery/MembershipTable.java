@@ -211,6 +211,14 @@ final class MembershipTable {
                 .ifPresent(peer -> end(peer, Presence.DEAD, failed ? listener::failed : listener::left));
     }
 
+    /** Takes the late leave message of a peer that was declared failed. */
+    void leftAfterAll(PkiId pkiId) {
+        find(pkiId).filter(KnownPeer::hasFailed).ifPresent(peer -> {
+            peer.ended(KnownPeer.Ending.LEFT);
+            listener.leftAfterAll(peer.member());
+        });
+    }
+
     /** A peer leaves every view at once; its old messages stay refused. */
     void forget(PkiId pkiId) {
         find(pkiId).ifPresent(peer -> end(peer, Presence.FORGOTTEN, listener::left));

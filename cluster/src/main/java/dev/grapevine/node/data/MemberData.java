@@ -240,6 +240,11 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     @Override
+    public void leftAfterAll(NetworkMember member) {
+        failed.remove(member.pkiId());
+    }
+
+    @Override
     public boolean hasLostMembers() {
         return missesEarlierMembers
                 || !failed.isEmpty()

@@ -155,6 +155,11 @@ final class Host {
         hosts.await(applied);
     }
 
+    /** Sets the time that the check of a signature takes from now on. */
+    void slowWorkers(Duration time) {
+        current().loop().setWorkDuration(time);
+    }
+
     /** Blocks the event loop, as a GC pause does. */
     void pause(Duration time) {
         VirtualTime.Node loop = current().loop();

@@ -27,6 +27,9 @@ public interface LivenessPorts {
     /** The same of a peer that is known to be dead; empty if it is alive or unknown. */
     Optional<Timestamp> lastKnown(PkiId peer);
 
+    /** The same of a peer that this node has declared failed; empty if it is alive, has left, or was only listed as dead. */
+    Optional<Timestamp> lastBeforeFailure(PkiId peer);
+
     /** Sends a peer its own last alive message, which may be from another process with its identity. */
     void echo(PkiId peer);
 
@@ -53,6 +56,9 @@ public interface LivenessPorts {
 
     /** Checks a peer's signature off the loop; {@code genuine} runs only if it is good. */
     void verify(SignedGossipMessage statement, PkiId signer, ReceivedMessage source, Runnable genuine);
+
+    /** Whether a leave message in a peer's name is being verified. */
+    boolean isVerifyingFarewell(PkiId peer);
 
     /** Runs a task on the loop after the checks of what has come until now. */
     void afterChecks(Runnable task);

@@ -102,6 +102,7 @@ record RumourIntake(
     private boolean isCurrent(PkiId peer, Timestamp time) {
         return !peer.equals(self)
                 && ports.lastHeard(peer)
+                        .or(() -> ports.lastBeforeFailure(peer))
                         .filter(last -> last.incarnation() == time.incarnation() && !last.isNewerThan(time))
                         .isPresent();
     }

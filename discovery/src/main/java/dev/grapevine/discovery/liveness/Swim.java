@@ -302,6 +302,11 @@ public final class Swim {
         return ring.neighbours();
     }
 
+    /** Whether a leave message in a peer's name is being verified. */
+    public boolean mayBeLeaving(PkiId peer) {
+        return ports.isVerifyingFarewell(peer);
+    }
+
     public boolean isSuspected(PkiId peer) {
         return suspicions.isSuspected(peer);
     }

@@ -37,6 +37,16 @@ class SilentPorts implements LivenessPorts {
     }
 
     @Override
+    public Optional<Timestamp> lastBeforeFailure(PkiId peer) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isVerifyingFarewell(PkiId peer) {
+        return false;
+    }
+
+    @Override
     public Pending<SignedGossipMessage> sign(Extension statement) {
         throw new UnsupportedOperationException("nothing is said here");
     }
