@@ -22,12 +22,12 @@ import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -179,7 +179,8 @@ final class DemoNetwork implements AutoCloseable {
 
     /** Has blocks ordered and waits until they are. Each block has one transaction, made here in a peer's name, which writes random bytes. */
     void order(int blocks, int bytes) {
-        SecureRandom random = new SecureRandom();
+        // SecureRandom would hold a lock for seconds, which every TLS handshake of this process needs.
+        SplittableRandom random = new SplittableRandom();
         byte[] data = new byte[bytes];
         submit(IntStream.range(0, blocks).mapToObj(number -> {
             random.nextBytes(data);
@@ -189,8 +190,7 @@ final class DemoNetwork implements AutoCloseable {
 
     private void submit(Stream<Envelope> transactions) {
         Iterator<Envelope> envelopes = transactions.iterator();
-        // This makes the first one. A large one can hold up the process with garbage collections, and a TLS handshake
-        // has only 10 s.
+        // This makes the first one, which can take seconds. The orderer closes a connection whose handshake takes 10 s.
         if (!envelopes.hasNext()) {
             return;
         }

@@ -78,6 +78,9 @@ class LargeBlocksTest {
                             .allSatisfy(
                                     peer -> assertThat(page(peer, "healthz")).contains("OK")));
             network.joinAll();
+            eventually(
+                    PATIENCE,
+                    () -> assertThat(folder.resolve("orderer.log")).content().contains("Orderer is listening"));
             network.define();
 
             network.order(BLOCKS, LARGE);
