@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
@@ -185,6 +186,9 @@ public final class DataNetwork {
         /** Dead, which the others have not noticed. */
         boolean silent;
 
+        /** Says whether this member may have lost others. */
+        BooleanSupplier hasLostMembers = () -> false;
+
         boolean diskFull;
         boolean readsFail;
 
@@ -277,6 +281,11 @@ public final class DataNetwork {
         @Override
         public void saveVotes(LeaseVotes saved) {
             votes.put(identity.pkiId(), saved);
+        }
+
+        @Override
+        public boolean hasLostMembers() {
+            return hasLostMembers.getAsBoolean();
         }
 
         @Override

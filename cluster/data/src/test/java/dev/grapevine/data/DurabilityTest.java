@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +129,19 @@ class DurabilityTest {
         network.run(Duration.ofMillis(90));
 
         assertThat(left).isCompletedWithValue(0);
+    }
+
+    /** A look at a group's members can begin to refresh them, which leaves them in doubt for a moment. */
+    @Test
+    void theLastMemberOwesNothingIfItsMembersAreInDoubtRightAfterItsHandover() {
+        network.remove(other);
+        network.remove(third);
+        writer.put("key", "");
+        AtomicBoolean hasLooked = new AtomicBoolean();
+        writer.hasLostMembers = () -> hasLooked.getAndSet(true);
+
+        assertThat(writer.data.handOver(true)).isCompletedWithValue(1);
+        assertThat(writer.data.owing()).isEmpty();
     }
 
     @Test

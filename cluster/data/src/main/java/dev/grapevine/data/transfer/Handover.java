@@ -111,8 +111,9 @@ public final class Handover {
     private void ask() {
         open.removeIf(name -> !isOffered.test(name));
         List<PkiId> receivers = receivers();
-        if (open.isEmpty() || isLast() || ports.scheduler().nanoTime() - lastReceipt >= SILENCE.toNanos()) {
-            stop();
+        boolean isLast = isLast();
+        if (open.isEmpty() || isLast || ports.scheduler().nanoTime() - lastReceipt >= SILENCE.toNanos()) {
+            end(isLast);
             return;
         }
         List<Long> names = open.stream()
@@ -156,11 +157,14 @@ public final class Handover {
 
     /** Ends the handover, and reports what is left. */
     public void stop() {
-        alarm.cancel();
-        if (result.isDone()) {
-            return;
+        if (!result.isDone()) {
+            end(isLast());
         }
-        hasFailed = !open.isEmpty() && !isLast();
+    }
+
+    private void end(boolean isLast) {
+        alarm.cancel();
+        hasFailed = !open.isEmpty() && !isLast;
         if (warns && !open.isEmpty()) {
             log.warn(
                     "Shared data was not handed over, because no member that stays has confirmed it: scope={} entries={}",
