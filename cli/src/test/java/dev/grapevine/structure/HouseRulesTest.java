@@ -168,6 +168,20 @@ class HouseRulesTest {
     }
 
     @Test
+    void onlyTheCodeThatOpensAStoreKnowsItsMigrations() {
+        String migrations = ".*\\.(ledger\\.upgrade\\.\\w+|FormatOneMigration|LegacyBlockFile)(\\$.*)?";
+        noClasses()
+                .that()
+                .haveNameNotMatching(migrations)
+                .and()
+                .haveNameNotMatching(".*\\.(BlockStore|LedgerDirectory|FileLedger|BlockFolder)")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(migrations)
+                .check(classes);
+    }
+
+    @Test
     void onlyTheMemoryBudgetReadsTheHeapLimit() {
         noClasses()
                 .that()

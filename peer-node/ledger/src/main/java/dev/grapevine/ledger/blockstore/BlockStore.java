@@ -18,6 +18,7 @@ import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.upgrade.LedgerUpgrade;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.compression.CompressedBytes;
 import dev.grapevine.proto.large.Ropes;
@@ -73,8 +74,9 @@ public final class BlockStore extends ChannelDatabase {
     }
 
     @Override
-    protected void opened(boolean upgraded, long noted) {
-        recover(upgraded);
+    protected void opened(long noted) {
+        base = get(Table.NOTES, ChainKeys.BASE).map(ChainKeys::base).orElse(ChainInfo.NONE);
+        height = last().map(number -> number + 1).orElse(base.height());
         if (noted > height) {
             throw damaged(
                     "the last " + (noted - height) + " of its " + noted
@@ -85,12 +87,9 @@ public final class BlockStore extends ChannelDatabase {
         new ChainTruncation(this).cleanIndexes();
     }
 
-    private void recover(boolean upgraded) {
-        base = get(Table.NOTES, ChainKeys.BASE).map(ChainKeys::base).orElse(ChainInfo.NONE);
-        height = last().map(number -> number + 1).orElse(base.height());
-        if (upgraded) {
-            write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.INDEXED_FROM, Keys.number(height)));
-        }
+    @Override
+    protected void upgrade() {
+        new LedgerUpgrade(this, height).run();
     }
 
     /** Has an empty chain begin behind a snapshot, whose last block is the last that is not here. Not durable before {@link #sync}. */

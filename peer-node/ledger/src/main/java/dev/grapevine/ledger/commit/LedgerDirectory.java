@@ -19,7 +19,7 @@ import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.rocks.SmallTables;
-import dev.grapevine.ledger.rocks.TableUpgrade;
+import dev.grapevine.ledger.upgrade.TableUpgrade;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.SnapshotLoader;

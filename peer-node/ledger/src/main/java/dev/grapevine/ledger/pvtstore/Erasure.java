@@ -49,7 +49,7 @@ final class Erasure implements AutoCloseable {
     /** A collection in which data has expired follows this prefix. The row holds the time at which the erasure is due. */
     private static final byte[] EXPIRED = utf8("erasure/expired/");
 
-    /** Earlier versions wrote these orders, and noted no prefixes. */
+    /** The opening of a ledger converts these old orders, but a backup can still have them. */
     private static final List<byte[]> WHOLE = List.of(utf8("erasure-ordered"), utf8("erasure-begun"));
 
     private final PrivateTables tables;
@@ -144,14 +144,6 @@ final class Erasure implements AutoCloseable {
     }
 
     private static void orderWhatIsDue(PrivateBatch changes, Instant now) throws RocksDBException {
-        for (byte[] row : WHOLE) {
-            if (TableRows.get(changes.open, Table.NOTES, row) != null) {
-                changes.batch.delete(changes.open.of(Table.NOTES), row);
-                stamp(changes, SETS);
-                stamp(changes, KEYS);
-                order(changes);
-            }
-        }
         List<Long> times = new ArrayList<>();
         TableRows.each(changes.open, Table.NOTES, EXPIRED, (row, due) -> times.add(Keys.number(due)));
         if (times.stream().anyMatch(due -> due <= now.getEpochSecond())) {

@@ -68,11 +68,13 @@ public abstract class ChannelDatabase implements AutoCloseable {
     /**
      * Looks at the chain in a database that was just opened.
      *
-     * @param upgraded whether an earlier version wrote the database
      * @param noted how many blocks were durable when it was last synced
      * @throws LedgerException if the chain has lost some of them
      */
-    protected abstract void opened(boolean upgraded, long noted);
+    protected abstract void opened(long noted);
+
+    /** Migrates a database that has passed the checks of its opening. */
+    protected abstract void upgrade();
 
     protected final void openTables() throws IOException {
         HeightMark.Durable noted = mark.read();
@@ -88,11 +90,11 @@ public abstract class ChannelDatabase implements AutoCloseable {
         }
         try {
             long sequence = tables.db().getLatestSequenceNumber();
-            opened(tables.isUpgraded(), noted.height());
+            opened(noted.height());
             if (sequence < noted.sequence()) {
                 throw damaged("synced writes are lost: the WAL was damaged, truncated or deleted", null);
             }
-            run(RocksTables::dropObsolete);
+            upgrade();
         } catch (LedgerException e) {
             closeFiles();
             throw e;

@@ -82,7 +82,7 @@ public record Footprint(ChannelDatabase database) {
                         .orElse(0);
     }
 
-    List<LevelMetaData> levels(Table table) {
+    public List<LevelMetaData> levels(Table table) {
         return database.use(
                 open -> open.db().getColumnFamilyMetaData(open.of(table)).levels());
     }

@@ -159,17 +159,15 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     }
 
     /** Whether there were tables of an earlier version. */
-    boolean isUpgraded() {
+    public boolean hasObsolete() {
         return handles.size() > tables.size();
     }
 
     /** Throws the tables of an earlier version away; whatever was written because of them is made durable before. */
-    void dropObsolete() throws RocksDBException {
-        if (isUpgraded()) {
-            db.flushWal(true);
-            for (ColumnFamilyHandle handle : handles.subList(tables.size(), handles.size())) {
-                db.dropColumnFamily(handle);
-            }
+    public void dropObsolete() throws RocksDBException {
+        db.flushWal(true);
+        for (ColumnFamilyHandle handle : handles.subList(tables.size(), handles.size())) {
+            db.dropColumnFamily(handle);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.Printable;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +35,9 @@ public final class SmallTables {
 
     /** In an upper level of these tables, a merged file could overlap much of the last level, all of which the next purge would rewrite. */
     private static final Set<Table> ERASED_BY_RANGE = Set.of(Table.PRIVATE_SETS, Table.PRIVATE_KEYS);
+
+    /** Commits must not run out of space meanwhile. */
+    private static final long RESERVE_BYTES = 256L << 20;
 
     private final ChannelDatabase database;
     private final BooleanSupplier isPruned;
@@ -98,9 +102,22 @@ public final class SmallTables {
                 bytes += files.get(end).size();
             }
             if (end - start >= MIN_FILES || bytes >= MERGED_BYTES) {
-                TableUpgrade.rewrite(database, table, files.subList(start, end), level.level());
+                rewrite(database, table, files.subList(start, end), level.level());
             }
             start = Math.max(end, start + 1);
         }
+    }
+
+    /**
+     * Rewrites neighbouring files of a level as one, and returns false if that is not possible now. A compaction that meets damage or a full disk
+     * would stop all writes. A file of level 0 has its filter pinned in the cache, and is left to RocksDB.
+     */
+    public static boolean rewrite(ChannelDatabase database, Table table, List<SstFileMetaData> files, int level) {
+        long bytes = files.stream().mapToLong(SstFileMetaData::size).sum();
+        List<String> names = files.stream().map(SstFileMetaData::fileName).toList();
+        return level > 0
+                && !database.conditions().has(Condition.DAMAGED)
+                && Footprint.freeBytes(database.directory()) >= bytes + RESERVE_BYTES
+                && database.use(open -> ManualCompaction.rewriteFiles(open, table, names, level));
     }
 }

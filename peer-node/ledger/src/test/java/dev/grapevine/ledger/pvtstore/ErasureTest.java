@@ -247,6 +247,9 @@ class ErasureTest {
             batch.deleteRange(open.of(Table.NOTES), "erasure/".getBytes(UTF_8), "erasure0".getBytes(UTF_8));
             batch.put(open.of(Table.NOTES), order.getBytes(UTF_8), Keys.number(0));
         });
+        channel.chain.sync();
+        channel.close();
+        open();
 
         channel.pass(Duration.ofMinutes(61));
 

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -33,7 +32,7 @@ import org.rocksdb.WriteBatch;
 public final class MissingCounts {
     private static final int MINUTE = 60;
 
-    /** This row is absent in the ledgers of earlier versions, which stored no counts. */
+    /** This row marks that the counts and the {@link MissingIndex} are complete. */
     private static final byte[] COUNTED = "missing-counted".getBytes(StandardCharsets.UTF_8);
 
     /** A collection follows this prefix. The row holds the number of its missing sets, the oldest minute, and the number of accepted losses. */
@@ -42,22 +41,14 @@ public final class MissingCounts {
     /** A collection and a minute follow this prefix. The row holds the number of sets whose lack was noted in that minute, without the accepted losses. */
     private static final byte[] MINUTES = "missing-minute/".getBytes(StandardCharsets.UTF_8);
 
-    /** Earlier releases read the first two numbers of a total, and write only these. They do not maintain the {@link MissingIndex}. */
     private static final int TOTAL_BYTES = 3 * Long.BYTES;
 
     private final Map<Space, MissingCount> totals = new ConcurrentSkipListMap<>();
 
-    /** Reads the counts of a database that was just opened. If an earlier release has changed the list, it is indexed and counted first. */
+    /** Reads the counts of a database that was just opened. If it has none, its list is indexed and counted first. */
     public void load(ChannelDatabase database) {
         totals.clear();
-        AtomicBoolean isStale =
-                new AtomicBoolean(database.get(Table.NOTES, COUNTED).isEmpty());
-        database.run(open -> TableRows.each(open, Table.NOTES, TOTALS, (key, row) -> {
-            if (row.length < TOTAL_BYTES) {
-                isStale.set(true);
-            }
-        }));
-        if (isStale.get()) {
+        if (database.get(Table.NOTES, COUNTED).isEmpty()) {
             MissingIndex.fill(database);
             database.write((open, batch) -> {
                 Tally all = tally(open);

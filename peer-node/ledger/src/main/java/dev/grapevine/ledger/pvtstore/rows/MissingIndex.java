@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.pvtstore.rows;
 
-import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
@@ -43,7 +42,7 @@ public final class MissingIndex {
         batch.delete(open.of(Table.NOTES), row(id));
     }
 
-    /** Adds all missing write sets, in a ledger that an earlier release has written. */
+    /** Adds all missing write sets. */
     static void fill(ChannelDatabase database) {
         List<byte[]> page = page(database, NOTHING);
         while (!page.isEmpty()) {
@@ -53,7 +52,7 @@ public final class MissingIndex {
                     add(open, batch, PrivateRows.set(key));
                 }
             });
-            page = page(database, PrivateRows.join(Iterables.getLast(keys), new byte[1]));
+            page = page(database, PrivateRows.join(keys.get(keys.size() - 1), new byte[1]));
         }
     }
 

@@ -1,6 +1,9 @@
-package dev.grapevine.ledger.rocks;
+package dev.grapevine.ledger.upgrade;
 
-import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
+import dev.grapevine.ledger.rocks.Footprint;
+import dev.grapevine.ledger.rocks.SmallTables;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.Printable;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,9 +31,6 @@ public final class TableUpgrade implements Runnable {
 
     /** The index and the filter of a smaller file are about as small as a few partitions. */
     private static final long MIN_FILE_BYTES = 1 << 20;
-
-    /** Commits must not run out of space meanwhile. */
-    private static final long RESERVE_BYTES = 256L << 20;
 
     /** The blocks have only their numbers in table files, and the private indexes have a single level. */
     private static final Set<Table> TABLES = EnumSet.complementOf(EnumSet.of(Table.BLOCKS, Table.PRIVATE_INDEXES));
@@ -68,7 +68,7 @@ public final class TableUpgrade implements Runnable {
             Optional<Boolean> isPartitioned = isPartitioned(file);
             if (!isPartitioned.orElse(false)) {
                 boolean isRewritten = isPartitioned.isPresent()
-                        && rewrite(database, file.table(), List.of(file.file()), file.level());
+                        && SmallTables.rewrite(database, file.table(), List.of(file.file()), file.level());
                 rewritten += isRewritten ? 1 : 0;
                 isComplete &= isRewritten;
             }
@@ -100,18 +100,5 @@ public final class TableUpgrade implements Runnable {
         } catch (RocksDBException unreadable) {
             return Optional.empty();
         }
-    }
-
-    /**
-     * Rewrites neighbouring files of a level as one, and returns false if that is not possible now. A compaction that meets damage or a full disk
-     * would stop all writes. A file of level 0 has its filter pinned in the cache, and is left to RocksDB.
-     */
-    static boolean rewrite(ChannelDatabase database, Table table, List<SstFileMetaData> files, int level) {
-        long bytes = files.stream().mapToLong(SstFileMetaData::size).sum();
-        List<String> names = files.stream().map(SstFileMetaData::fileName).toList();
-        return level > 0
-                && !database.conditions().has(Condition.DAMAGED)
-                && Footprint.freeBytes(database.directory()) >= bytes + RESERVE_BYTES
-                && database.use(open -> ManualCompaction.rewriteFiles(open, table, names, level));
     }
 }

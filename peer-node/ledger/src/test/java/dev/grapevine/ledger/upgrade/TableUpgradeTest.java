@@ -1,8 +1,11 @@
-package dev.grapevine.ledger.rocks;
+package dev.grapevine.ledger.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
