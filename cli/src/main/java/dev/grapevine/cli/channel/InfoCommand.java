@@ -30,9 +30,9 @@ import picocli.CommandLine.Mixin;
         name = "info",
         description = {
             "Show a peer's ledger height and the hashes of its last two blocks.",
-            "If the peer is catching up or still validating stored blocks, also show the progress.",
-            "Members of a Grapevine peer's organisation also see the findings about the channel and the peer, and which organisations"
-                    + " agree with its validation results."
+            "While the peer catches up or validates stored blocks, the output includes its progress.",
+            "If you call a Grapevine peer of your own organisation, the output also lists the peer's findings for itself and the channel,"
+                    + " and the organisations that agree with its validation results."
         },
         mixinStandardHelpOptions = true)
 final class InfoCommand implements Runnable {
