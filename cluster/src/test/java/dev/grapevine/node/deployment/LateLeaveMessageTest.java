@@ -40,7 +40,7 @@ class LateLeaveMessageTest {
         hosts.run(30);
         Host last = hosts.running.stream()
                 .filter(host -> host != leaving)
-                .filter(host -> !host.member().discovery().neighbours().contains(leaver))
+                .filter(host -> !host.member().membership().neighbours().contains(leaver))
                 .findFirst()
                 .orElseThrow();
 
@@ -51,7 +51,7 @@ class LateLeaveMessageTest {
     }
 
     private void closeAndBeDialledBy(Host caller) {
-        caller.member().discovery().addListener(new MembershipListener() {
+        caller.member().membership().addListener(new MembershipListener() {
             @Override
             public void left(NetworkMember member) {
                 events.add("left");
@@ -87,6 +87,6 @@ class LateLeaveMessageTest {
     }
 
     private static PkiId idOf(Host host) {
-        return host.member().discovery().self().pkiId();
+        return host.member().membership().self().pkiId();
     }
 }
