@@ -6,6 +6,7 @@ import dev.grapevine.cli.Output;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.update.CheckUpdateCommand;
 import java.nio.file.Path;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
@@ -16,9 +17,9 @@ import picocli.CommandLine.Parameters;
 /** Makes channels, and tells a running node which channels to be in. */
 @Command(
         name = "channel",
-        description = "Create a genesis block, and join, inspect or leave channels.",
+        description = "Create a genesis block, check an update, and join, inspect or leave channels.",
         mixinStandardHelpOptions = true,
-        subcommands = {GenesisCommand.class, JoinCommand.class, InfoCommand.class})
+        subcommands = {GenesisCommand.class, JoinCommand.class, InfoCommand.class, CheckUpdateCommand.class})
 public final class ChannelCommand {
     @Command(name = "list", description = "List the channels that a peer has joined.", mixinStandardHelpOptions = true)
     void list(@Mixin ConnectionOptions node) {

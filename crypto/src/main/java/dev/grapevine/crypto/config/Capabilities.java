@@ -23,6 +23,11 @@ public record Capabilities(SortedSet<String> names) {
             "V1_1_PVTDATA_EXPERIMENTAL",
             "V1_1_RESOURCETREE_EXPERIMENTAL");
 
+    /** Whether peers know this capability of the application section. */
+    public static boolean isKnownOfApplication(String name) {
+        return APPLICATION.contains(name);
+    }
+
     boolean requiresAnyOf(String... wanted) {
         for (String name : wanted) {
             if (names.contains(name)) {

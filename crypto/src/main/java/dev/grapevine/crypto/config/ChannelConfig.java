@@ -21,6 +21,7 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
+import org.hyperledger.fabric.protos.common.ConfigUpdate;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.common.Payload;
@@ -64,6 +65,15 @@ public record ChannelConfig(
                 .then(found -> of(found.channel(), found.envelope().getConfig(), provider));
     }
 
+    /** Returns the signatures of the update that a configuration block carries. A genesis block has none. */
+    public static List<SignedData> updateSignatures(Block block) {
+        return ConfigBlock.read(block)
+                .then(found -> SignedUpdate.read(found.envelope().getLastUpdate()))
+                .accepted()
+                .map(SignedUpdate::signatures)
+                .orElse(List.of());
+    }
+
     /** Parses a serialised common.ConfigEnvelope if Go does. Java's own parser refuses some unknown fields that an administrator can put into an update. */
     public static ConfigEnvelope parseEnvelope(ByteString bytes) throws InvalidProtocolBufferException {
         return GoProtobuf.parseComparable(ConfigEnvelope.getDefaultInstance(), bytes);
@@ -100,9 +110,15 @@ public record ChannelConfig(
     public Verdict<ChannelConfig> next(ConfigEnvelope envelope) {
         return Verdict.of(() -> {
             new ConfigUpdateCheck(this).check(envelope);
-            ChannelConfig next = of(channel, envelope.getConfig(), provider)
-                    .then(ChannelConfig::usable)
-                    .demand();
+            return followedBy(envelope.getConfig()).demand();
+        });
+    }
+
+    /** Reads the next configuration and checks that it may follow this one, without asking who has authorised it. */
+    public Verdict<ChannelConfig> followedBy(Config config) {
+        return Verdict.of(() -> {
+            ChannelConfig next =
+                    of(channel, config, provider).then(ChannelConfig::usable).demand();
             Succession.check(this, next);
             return next;
         });
@@ -121,6 +137,16 @@ public record ChannelConfig(
                         .setChannelGroup(new ConfigUpdateCheck(this).result(configUpdate)))
                 .setLastUpdate(configUpdate)
                 .build());
+    }
+
+    /** As {@link #propose}, but the policies that must authorise the update are returned instead of evaluated. */
+    public Verdict<UpdatePreview> preview(ConfigUpdate update) {
+        return Verdict.of(() -> new ConfigUpdateCheck(this).preview(update));
+    }
+
+    /** Returns the mod_policy of each group, value and policy. */
+    public List<ModPolicy> modPolicies() {
+        return Verdict.of(new ConfigUpdateCheck(this)::modPolicies).value();
     }
 
     /** How many updates have led to this configuration; an unsigned 64-bit value. */

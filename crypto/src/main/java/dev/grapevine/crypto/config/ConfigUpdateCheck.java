@@ -2,12 +2,9 @@ package dev.grapevine.crypto.config;
 
 import static dev.grapevine.proto.RefusedException.require;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignatureSet;
-import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import java.util.ArrayList;
@@ -16,16 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
-import org.hyperledger.fabric.protos.common.ConfigSignature;
 import org.hyperledger.fabric.protos.common.ConfigUpdate;
-import org.hyperledger.fabric.protos.common.ConfigUpdateEnvelope;
 import org.hyperledger.fabric.protos.common.Envelope;
-import org.hyperledger.fabric.protos.common.HeaderType;
-import org.hyperledger.fabric.protos.common.Payload;
-import org.hyperledger.fabric.protos.common.SignatureHeader;
 
 /**
  * Whether an update was authorised: what it read is what is in force, each element it changes goes up by one version and is
@@ -51,46 +43,55 @@ record ConfigUpdateCheck(ChannelConfig current) {
 
     /** Applies an update, if it is authorised, to the current configuration. */
     ConfigGroup result(Envelope configUpdate) throws RefusedException {
-        try {
-            ConfigUpdateEnvelope signed = unwrap(configUpdate);
-            ConfigUpdate update =
-                    GoProtobuf.parseComparable(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate());
-            require(
-                    update.getChannelId().equals(current.channel().name()),
-                    "wrong-channel",
-                    "the update is for channel '" + update.getChannelId() + "', not for " + current.channel());
-            return apply(update, SignatureSet.ofAll(signatures(signed), current.msps()::deserializeAny));
-        } catch (InvalidProtocolBufferException e) {
-            throw new RefusedException("malformed-config-update", String.valueOf(e.getMessage()));
-        }
+        SignedUpdate signed = SignedUpdate.read(configUpdate).demand();
+        SignatureSet signatures = SignatureSet.ofAll(signed.signatures(), current.msps()::deserializeAny);
+        return apply(signed.update(), (key, modPolicy) -> {
+            Optional<Rejection> why = signatures.evaluate(policyOf(key, modPolicy));
+            if (why.isPresent()) {
+                throw new RefusedException(
+                        "unauthorised-config-update",
+                        key + " can be changed only if its mod_policy " + modPolicy + " is satisfied: "
+                                + why.get().detail());
+            }
+        });
     }
 
-    private static ConfigUpdateEnvelope unwrap(Envelope configUpdate)
-            throws RefusedException, InvalidProtocolBufferException {
-        Payload payload = GoProtobuf.parse(Payload.getDefaultInstance(), configUpdate.getPayload());
-        int type = GoProtobuf.parse(
-                        ChannelHeader.getDefaultInstance(), payload.getHeader().getChannelHeader())
-                .getType();
+    /** Applies an update whoever has signed it. */
+    UpdatePreview preview(ConfigUpdate update) throws RefusedException {
+        List<ModPolicy> needed = new ArrayList<>();
+        ConfigGroup result = apply(update, (key, name) -> needed.add(modPolicy(key, name)));
+        return new UpdatePreview(
+                Config.newBuilder()
+                        .setSequence(current.sequence() + 1)
+                        .setChannelGroup(result)
+                        .build(),
+                List.copyOf(needed));
+    }
+
+    List<ModPolicy> modPolicies() throws RefusedException {
+        List<ModPolicy> all = new ArrayList<>();
+        for (Map.Entry<ElementKey, ConfigElement> element :
+                ConfigElements.of(current.message().getChannelGroup()).entrySet()) {
+            all.add(modPolicy(element.getKey(), element.getValue().modPolicy()));
+        }
+        return all;
+    }
+
+    private ModPolicy modPolicy(ElementKey key, String name) {
+        String path = name.startsWith("/") ? name : "/" + String.join("/", key.group()) + "/" + name;
+        return new ModPolicy("/" + String.join("/", key.path()), path, current.policy(path));
+    }
+
+    /** Decides whether an existing element may be changed. */
+    private interface Permission {
+        void demand(ElementKey key, String modPolicy) throws RefusedException;
+    }
+
+    private ConfigGroup apply(ConfigUpdate update, Permission permission) throws RefusedException {
         require(
-                payload.hasHeader() && type == HeaderType.CONFIG_UPDATE_VALUE,
-                "no-config-update",
-                "the last update is an envelope of type " + type);
-        return GoProtobuf.parse(ConfigUpdateEnvelope.getDefaultInstance(), payload.getData());
-    }
-
-    private static List<SignedData> signatures(ConfigUpdateEnvelope signed) throws InvalidProtocolBufferException {
-        List<SignedData> signatures = new ArrayList<>();
-        for (ConfigSignature signature : signed.getSignaturesList()) {
-            signatures.add(new SignedData(
-                    GoProtobuf.parse(SignatureHeader.getDefaultInstance(), signature.getSignatureHeader())
-                            .getCreator(),
-                    signature.getSignatureHeader().concat(signed.getConfigUpdate()),
-                    signature.getSignature()));
-        }
-        return signatures;
-    }
-
-    private ConfigGroup apply(ConfigUpdate update, SignatureSet signatures) throws RefusedException {
+                update.getChannelId().equals(current.channel().name()),
+                "wrong-channel",
+                "the update is for channel '" + update.getChannelId() + "', not for " + current.channel());
         SortedMap<ElementKey, ConfigElement> elements =
                 ConfigElements.of(current.message().getChannelGroup());
         SortedMap<ElementKey, ConfigElement> read = elementsOf(update.hasReadSet(), update.getReadSet());
@@ -103,7 +104,7 @@ record ConfigUpdateCheck(ChannelConfig current) {
         });
         require(!delta.isEmpty(), "empty-config-update", "the update changes nothing");
         for (Map.Entry<ElementKey, ConfigElement> change : delta.entrySet()) {
-            authorise(change.getKey(), change.getValue(), elements, signatures);
+            authorise(change.getKey(), change.getValue(), elements, permission);
         }
         elements.putAll(delta);
         return ConfigElements.assemble(elements, elements.containsKey(ORDERER_CAPABILITIES));
@@ -128,11 +129,8 @@ record ConfigUpdateCheck(ChannelConfig current) {
         }
     }
 
-    private void authorise(
-            ElementKey key,
-            ConfigElement changed,
-            SortedMap<ElementKey, ConfigElement> elements,
-            SignatureSet signatures)
+    private static void authorise(
+            ElementKey key, ConfigElement changed, SortedMap<ElementKey, ConfigElement> elements, Permission permission)
             throws RefusedException {
         requireLegalModPolicy(key, changed.modPolicy());
         ConfigElement existing = elements.get(key);
@@ -143,13 +141,7 @@ record ConfigUpdateCheck(ChannelConfig current) {
                 key + " would get version " + Long.toUnsignedString(changed.version()) + " instead of "
                         + Long.toUnsignedString(expected));
         if (existing != null) {
-            Optional<Rejection> why = signatures.evaluate(policyOf(key, existing.modPolicy()));
-            if (why.isPresent()) {
-                throw new RefusedException(
-                        "unauthorised-config-update",
-                        key + " can be changed only if its mod_policy " + existing.modPolicy() + " is satisfied: "
-                                + why.get().detail());
-            }
+            permission.demand(key, existing.modPolicy());
         }
     }
 

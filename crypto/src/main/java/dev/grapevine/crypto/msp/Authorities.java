@@ -2,9 +2,13 @@ package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.RefusedException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
@@ -108,6 +112,48 @@ final class Authorities {
 
     List<Certificate> all() {
         return Stream.concat(roots.stream(), intermediates.stream()).toList();
+    }
+
+    /** The CAs that may issue members' certificates. */
+    List<Certificate> issuers() {
+        return all().stream().filter(ca -> !internalNodes.contains(ca)).toList();
+    }
+
+    /** Finds a CA with the name and key of another one, of which it may be a renewal. */
+    Optional<Certificate> counterpart(Certificate other) {
+        return all().stream()
+                .filter(ca -> ca.subject().equals(other.subject())
+                        && ca.publicKeyInfo().equals(other.publicKeyInfo()))
+                .min(Comparator.comparing(Certificate::notBefore));
+    }
+
+    /**
+     * Returns the certifiers that an earlier issuer's members have now.
+     *
+     * @throws RefusedException if these members are not all accepted any more
+     */
+    ByteString certifiersOfMembers(Authorities earlier, Certificate issuer) throws RefusedException {
+        Certificate same =
+                counterpart(issuer).orElseThrow(() -> new RefusedException("no-issuer", "that CA is removed"));
+        RefusedException.require(
+                !internalNodes.contains(same),
+                "inner-authority",
+                "that CA gets an intermediate CA, and a CA with CAs below it cannot have members");
+        List<Certificate> chain = chains.onlyChain(same);
+        RefusedException.require(
+                !start(chain).isAfter(start(earlier.chains.onlyChain(issuer))),
+                ChainBuilder.OUTSIDE_VALIDITY,
+                "a renewed CA certificate begins only at " + start(chain)
+                        + ", and Fabric refuses each certificate that begins before its CAs");
+        // Any certificate shows whether a CRL is so malformed that it refuses everybody.
+        for (RevocationList list : revocations) {
+            list.revokes(same, same);
+        }
+        return certifiers(chain);
+    }
+
+    private static Instant start(List<Certificate> chain) {
+        return Collections.max(chain.stream().map(Certificate::notBefore).toList());
     }
 
     boolean hasReadClock() {

@@ -88,6 +88,20 @@ record NodeOus(boolean enforced, Map<NodeRole, OrganizationalUnit> units) {
         }
     }
 
+    /** Whether the members of a CA can have a role. */
+    boolean admits(ByteString certifiers) {
+        return !enforced
+                || units.values().stream()
+                        .anyMatch(unit ->
+                                unit.certifiers().isEmpty() || unit.certifiers().equals(certifiers));
+    }
+
+    /** Whether a role has another OU than it had earlier. */
+    boolean renames(NodeOus earlier, NodeRole role) {
+        OrganizationalUnit was = earlier.units.get(role);
+        return enforced && earlier.enforced && was != null && !hasRole(List.of(was), role);
+    }
+
     /** If several roles share a name, the last of client, peer, admin, orderer counts. Before version 1.4.3, the first does. */
     private Optional<OrganizationalUnit> named(String name, MspVersion version) {
         return units.values().stream()

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.configuration.ConfigChanges;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.endorsement.EndorsementPolicies;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -117,6 +118,8 @@ public final class BlockValidator {
         ValidatedBlock outcome = decision.outcome();
         store.commit(outcome);
         if (decision.next() != rules) {
+            ConfigChanges.log(
+                    rules.config(), decision.next().config(), store.savepoint().height() - 1);
             enter(decision.next());
         } else if (outcome.updates().spaces().keySet().stream().anyMatch(Definitions::areIn)) {
             definitions.forget();

@@ -1,7 +1,6 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.DeepStack;
 import dev.grapevine.crypto.policy.Demand;
@@ -14,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 import org.hyperledger.fabric.protos.peer.CollectionConfig;
@@ -24,13 +24,13 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  * Finds the policies of a chaincode that a channel's organisations cannot satisfy, however many peers they run. It reads only the
  * configuration, and assumes that an organisation can issue any certificate that its MSP accepts.
  *
- * @param lockedOut organisations that the caller knows to have no valid identity
+ * @param knownFault says why nobody satisfies a principal, where the caller knows more than the configuration. The text follows the MSP ID
  */
-public record Satisfiability(ChannelConfig config, Set<MspId> lockedOut) {
+public record Satisfiability(ChannelConfig config, Function<MSPPrincipal, Optional<String>> knownFault) {
     private static final int MAX_CAUSES_LENGTH = 600;
 
     public Satisfiability(ChannelConfig config) {
-        this(config, Set.of());
+        this(config, principal -> Optional.empty());
     }
 
     /**
@@ -69,17 +69,22 @@ public record Satisfiability(ChannelConfig config, Set<MspId> lockedOut) {
             if (!policy.hasChannelConfigPolicyReference()) {
                 return demand.isEmpty()
                         ? Optional.of("is malformed")
-                        : obstacle(demand.get()).map(text -> DemandText.of(demand.get()) + " " + text);
+                        : obstacle(demand.get(), true).map(text -> DemandText.of(demand.get()) + " " + text);
             }
             String path = policy.getChannelConfigPolicyReference();
             return demand.isEmpty()
                     ? Optional.of(name(path) + " is not in the channel's configuration")
-                    : obstacle(demand.get()).map(text -> name(path) + " " + text);
+                    : obstacle(demand.get(), true).map(text -> name(path) + " " + text);
         });
     }
 
-    private Optional<String> obstacle(Demand demand) {
-        Set<String> causes = causes(demand);
+    /** Returns "cannot be satisfied, because …" for a policy that members of any organisation may sign for, such as a mod_policy. */
+    public Optional<String> obstacle(Policy policy) {
+        return obstacle(policy.demand(), false);
+    }
+
+    private Optional<String> obstacle(Demand demand, boolean needsPeers) {
+        Set<String> causes = causes(demand, needsPeers);
         return causes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("cannot be satisfied, because "
@@ -87,9 +92,9 @@ public record Satisfiability(ChannelConfig config, Set<MspId> lockedOut) {
     }
 
     /** Returns why a demand cannot be met, or nothing if it can. */
-    private Set<String> causes(Demand demand) {
+    private Set<String> causes(Demand demand, boolean needsPeers) {
         if (demand instanceof Demand.SignedBy one) {
-            return cause(one.principal()).map(Set::of).orElse(Set.of());
+            return cause(one.principal(), needsPeers).map(Set::of).orElse(Set.of());
         }
         if (demand instanceof Demand.Missing missing) {
             return Set.of(cause(missing));
@@ -103,7 +108,7 @@ public record Satisfiability(ChannelConfig config, Set<MspId> lockedOut) {
         Set<String> causes = new LinkedHashSet<>();
         int possible = 0;
         for (Demand part : gate.parts()) {
-            Set<String> ofPart = causes(part);
+            Set<String> ofPart = causes(part, needsPeers);
             causes.addAll(ofPart);
             possible += ofPart.isEmpty() ? 1 : 0;
         }
@@ -122,24 +127,19 @@ public record Satisfiability(ChannelConfig config, Set<MspId> lockedOut) {
     }
 
     /** A principal that names no organisation, such as a combined one, counts as possible. */
-    private Optional<String> cause(MSPPrincipal principal) {
+    private Optional<String> cause(MSPPrincipal principal, boolean needsPeers) {
         return SignaturePolicy.organisation(principal)
-                .flatMap(id -> fault(id, principal).map(fault -> name(id.name()) + " " + fault));
+                .flatMap(id -> fault(id, principal, needsPeers).map(fault -> name(id.name()) + " " + fault));
     }
 
-    private Optional<String> fault(MspId id, MSPPrincipal principal) {
-        Optional<ApplicationSection.Organisation> organisation =
-                config.application().organisation(id);
-        if (organisation.isEmpty()) {
-            return Optional.of(
-                    config.msps().has(id)
-                            ? "cannot have peers in the channel"
-                            : "is not an organisation of the channel");
+    private Optional<String> fault(MspId id, MSPPrincipal principal, boolean needsPeers) {
+        if (!config.msps().has(id)) {
+            return Optional.of("is not an organisation of the channel");
         }
-        if (lockedOut.contains(id)) {
-            return Optional.of("has no valid identity");
+        if (needsPeers && config.application().organisation(id).isEmpty()) {
+            return Optional.of("cannot have peers in the channel");
         }
-        if (organisation.get().msp().lacksRole(principal)) {
+        if (config.msps().msp(id).filter(msp -> msp.lacksRole(principal)).isPresent()) {
             return Optional.of("has no NodeOU for the role " + DemandText.of(new Demand.SignedBy(principal)));
         }
         boolean namesInvalidCertificate = principal.getPrincipalClassification() == MSPPrincipal.Classification.IDENTITY
@@ -150,7 +150,7 @@ public record Satisfiability(ChannelConfig config, Set<MspId> lockedOut) {
                         .isEmpty();
         return namesInvalidCertificate
                 ? Optional.of("does not accept the certificate that the policy names")
-                : Optional.empty();
+                : knownFault.apply(principal);
     }
 
     private static String name(String text) {

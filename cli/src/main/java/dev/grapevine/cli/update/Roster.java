@@ -1,0 +1,135 @@
+package dev.grapevine.cli.update;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.update.KnownMember.Source;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.config.Consenter;
+import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.policy.Demand;
+import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.ledger.endorsement.DemandText;
+import dev.grapevine.ledger.endorsement.Satisfiability;
+import dev.grapevine.proto.MspId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.hyperledger.fabric.protos.common.MSPPrincipal;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
+
+/**
+ * The known members of a channel, as evidence of who can sign. Where it has none, an organisation is assumed to have a member for each role,
+ * unless the update invalidates all such certificates.
+ */
+record Roster(ChannelConfig before, ChannelConfig after, List<KnownMember> members) {
+
+    /** Adds the identities in the configurations to those that were found elsewhere. */
+    static Roster of(ChannelConfig before, ChannelConfig after, List<KnownMember> found) {
+        List<KnownMember> all = new ArrayList<>(found);
+        for (ChannelConfig config : List.of(before, after)) {
+            for (Msp msp : config.msps().all()) {
+                msp.adminPems().forEach(pem -> all.add(KnownMember.of(msp.id().name(), pem, Source.LISTED_ADMIN)));
+            }
+        }
+        after.orderer().stream()
+                .flatMap(section -> section.consenters().stream())
+                .map(Consenter::identity)
+                .forEach(identity -> KnownMember.of(identity, Source.ORDERER).ifPresent(all::add));
+        all.sort(Comparator.comparing(KnownMember::source).thenComparing(KnownMember::mspId));
+        Map<ByteString, KnownMember> distinct = new LinkedHashMap<>();
+        all.forEach(member -> distinct.putIfAbsent(member.identity().toByteString(), member));
+        return new Roster(before, after, List.copyOf(distinct.values()));
+    }
+
+    /** Judges policies that any member may sign for. */
+    Satisfiability ofAnybody(ChannelConfig config) {
+        return new Satisfiability(config, principal -> {
+            List<KnownMember> holders = members.stream()
+                    .filter(member -> member.satisfies(before, principal) || member.satisfies(config, principal))
+                    .toList();
+            return fault(config, principal, holders, "member");
+        });
+    }
+
+    /** Judges endorsement policies. */
+    Satisfiability ofPeers(ChannelConfig config) {
+        return new Satisfiability(
+                config, principal -> fault(config, principal, nodes(config, principal, this::isPeer), "peer"));
+    }
+
+    /** Judges policies that orderers must satisfy. */
+    Satisfiability ofOrderers(ChannelConfig config) {
+        return new Satisfiability(config, principal -> {
+            MspId id = SignaturePolicy.organisation(principal).orElseThrow();
+            if (config.orderer()
+                    .filter(section -> section.mspIds().containsValue(id))
+                    .isEmpty()) {
+                return Optional.of("has no orderers");
+            }
+            return fault(config, principal, nodes(config, principal, this::isOrderer), "orderer");
+        });
+    }
+
+    boolean isPeer(KnownMember member) {
+        return member.source() == Source.PEER || isGivenAs(member, MSPRoleType.PEER);
+    }
+
+    boolean isOrderer(KnownMember member) {
+        return member.source() == Source.ORDERER || isGivenAs(member, MSPRoleType.ORDERER);
+    }
+
+    private boolean isGivenAs(KnownMember member, MSPRoleType role) {
+        return member.source() == Source.GIVEN && (member.hasRole(before, role) || member.hasRole(after, role));
+    }
+
+    private List<KnownMember> nodes(ChannelConfig config, MSPPrincipal principal, Predicate<KnownMember> kind) {
+        return members.stream()
+                .filter(member -> SignaturePolicy.organisation(principal).equals(Optional.of(member.mspId())))
+                .filter(member ->
+                        member.fault(before).isEmpty() || member.fault(config).isEmpty())
+                .filter(kind)
+                .toList();
+    }
+
+    private Optional<String> fault(
+            ChannelConfig config, MSPPrincipal principal, List<KnownMember> candidates, String noun) {
+        if (candidates.stream().anyMatch(member -> member.satisfies(config, principal))) {
+            return Optional.empty();
+        }
+        MspId id = SignaturePolicy.organisation(principal).orElseThrow();
+        String role = DemandText.of(new Demand.SignedBy(principal));
+        if (losesEverybody(config, id)) {
+            return Optional.of("loses all its identities");
+        }
+        if (!candidates.isEmpty()) {
+            return Optional.of("has no known " + noun + " that is valid as " + role);
+        }
+        return isRenamed(config, id, principal) ? Optional.of("demands another OU of " + role) : Optional.empty();
+    }
+
+    /** Whether no CA's certificates stay valid, and no certificate of a new CA is known. */
+    boolean losesEverybody(ChannelConfig config, MspId id) {
+        List<Msp.Issuer> issuers = before.msps()
+                .msp(id)
+                .flatMap(was -> config.msps().msp(id).map(msp -> msp.issuersOf(was)))
+                .orElse(List.of());
+        return !issuers.isEmpty()
+                && issuers.stream().allMatch(issuer -> issuer.refusal().isPresent())
+                && members.stream()
+                        .noneMatch(member -> member.mspId().equals(id)
+                                && member.fault(config).isEmpty());
+    }
+
+    private boolean isRenamed(ChannelConfig config, MspId id, MSPPrincipal principal) {
+        return before
+                .msps()
+                .msp(id)
+                .flatMap(was -> config.msps().msp(id).map(msp -> msp.rolesRenamedSince(was)))
+                .orElse(List.of())
+                .stream()
+                .anyMatch(role -> principal.equals(SignaturePolicy.role(id.name(), MSPRoleType.valueOf(role.name()))));
+    }
+}
