@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.ChannelAdministration;
-import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;

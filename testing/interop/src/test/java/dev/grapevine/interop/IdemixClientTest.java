@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.interop.chaincode.SampleChaincode;
 import dev.grapevine.interop.lab.ChannelAdministration;
-import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.GatewayConnection;

@@ -2,9 +2,9 @@ package dev.grapevine.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.ChannelAdministration;
-import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.interop.lab.ChannelAdministration;
-import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;

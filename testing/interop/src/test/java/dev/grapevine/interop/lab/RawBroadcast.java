@@ -36,14 +36,19 @@ public final class RawBroadcast {
         ManagedChannel channel =
                 NettyChannelBuilder.forTarget(address, trust(orderer)).build();
         try {
-            return ClientCalls.blockingUnaryCall(
-                    channel,
-                    BROADCAST,
-                    CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS),
-                    envelope);
+            return submit(channel, envelope);
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    /** Does the same on an open connection. */
+    public static BroadcastResponse submit(ManagedChannel channel, ByteString envelope) {
+        return ClientCalls.blockingUnaryCall(
+                channel,
+                BROADCAST,
+                CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS),
+                envelope);
     }
 
     private static io.grpc.ChannelCredentials trust(Organisation orderer) {

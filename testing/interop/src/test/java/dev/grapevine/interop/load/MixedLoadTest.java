@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.Command;
-import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;

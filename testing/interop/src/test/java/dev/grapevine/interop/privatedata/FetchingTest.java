@@ -3,8 +3,8 @@ package dev.grapevine.interop.privatedata;
 import static dev.grapevine.interop.privatedata.CollectionsLab.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.interop.lab.ChannelAdministration;
-import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;

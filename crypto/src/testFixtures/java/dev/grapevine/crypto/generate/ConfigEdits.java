@@ -1,9 +1,12 @@
-package dev.grapevine.interop.lab;
+package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import dev.grapevine.crypto.policy.SignaturePolicy;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.Capabilities;
 import org.hyperledger.fabric.protos.common.Capability;
@@ -11,11 +14,14 @@ import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.ConfigPolicy;
 import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.ImplicitMetaPolicy;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.common.OrdererAddresses;
 import org.hyperledger.fabric.protos.common.Policy;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.orderer.BatchSize;
+import org.hyperledger.fabric.protos.orderer.ConsensusType;
+import org.hyperledger.fabric.protos.orderer.etcdraft.ConfigMetadata;
 import org.hyperledger.fabric.protos.peer.ACLs;
 import org.hyperledger.fabric.protos.peer.APIResource;
 import org.hyperledger.fabric.protos.peer.AnchorPeer;
@@ -83,15 +89,7 @@ public final class ConfigEdits {
 
     /** One more capability of the application section. */
     public static UnaryOperator<ConfigGroup> applicationCapability(String name) {
-        return in(APPLICATION, group -> {
-            Capabilities capabilities = parse(Capabilities.parser(), group.getValuesOrThrow("Capabilities"));
-            return put(
-                    group,
-                    "Capabilities",
-                    capabilities.toBuilder()
-                            .putCapabilities(name, Capability.getDefaultInstance())
-                            .build());
-        });
+        return in(APPLICATION, capability(name));
     }
 
     /** Removes an organisation of peers. */
@@ -115,23 +113,105 @@ public final class ConfigEdits {
 
     /** The certificates that an organisation has revoked, as a CRL in PEM. */
     public static UnaryOperator<ConfigGroup> revocations(String organisation, ByteString crl) {
-        return in(APPLICATION, in(organisation, group -> {
+        return in(APPLICATION, in(organisation, msp(msp -> msp.addRevocationList(crl))));
+    }
+
+    /** Changes the MSP in an organisation's group. */
+    public static UnaryOperator<ConfigGroup> msp(Consumer<FabricMSPConfig.Builder> edit) {
+        return group -> {
             MSPConfig msp = parse(MSPConfig.parser(), group.getValuesOrThrow("MSP"));
-            try {
-                FabricMSPConfig revoking = FabricMSPConfig.parseFrom(msp.getConfig()).toBuilder()
-                        .addRevocationList(crl)
-                        .build();
-                return put(
-                        group,
-                        "MSP",
-                        msp.toBuilder().setConfig(revoking.toByteString()).build());
-            } catch (InvalidProtocolBufferException e) {
-                throw new IllegalStateException(e);
-            }
+            FabricMSPConfig.Builder changed = parse(FabricMSPConfig.parser(), msp.getConfig()).toBuilder();
+            edit.accept(changed);
+            return put(
+                    group,
+                    "MSP",
+                    msp.toBuilder().setConfig(changed.build().toByteString()).build());
+        };
+    }
+
+    /** Changes a value of a group. */
+    public static <M extends MessageLite> UnaryOperator<ConfigGroup> value(
+            String name, Parser<M> parser, UnaryOperator<M> edit) {
+        return group -> put(group, name, edit.apply(parse(parser, group.getValuesOrThrow(name))));
+    }
+
+    /** Adds a capability to a group. */
+    public static UnaryOperator<ConfigGroup> capability(String name) {
+        return value(
+                "Capabilities",
+                Capabilities.parser(),
+                old -> old.toBuilder()
+                        .putCapabilities(name, Capability.getDefaultInstance())
+                        .build());
+    }
+
+    /** Changes the consenters or the options of Raft. */
+    public static UnaryOperator<ConfigGroup> raft(Consumer<ConfigMetadata.Builder> edit) {
+        return in(ORDERER, value("ConsensusType", ConsensusType.parser(), old -> {
+            ConfigMetadata.Builder metadata = parse(ConfigMetadata.parser(), old.getMetadata()).toBuilder();
+            edit.accept(metadata);
+            return old.toBuilder().setMetadata(metadata.build().toByteString()).build();
         }));
     }
 
-    private static UnaryOperator<ConfigGroup> in(String name, UnaryOperator<ConfigGroup> edit) {
+    public static UnaryOperator<ConfigGroup> maintenance() {
+        return in(
+                ORDERER,
+                value(
+                        "ConsensusType",
+                        ConsensusType.parser(),
+                        old -> old.toBuilder()
+                                .setState(ConsensusType.State.STATE_MAINTENANCE)
+                                .build()));
+    }
+
+    /** Limits the size of a transaction. */
+    public static UnaryOperator<ConfigGroup> batchBytes(int bytes) {
+        return in(
+                ORDERER,
+                value(
+                        "BatchSize",
+                        BatchSize.parser(),
+                        old -> old.toBuilder()
+                                .setAbsoluteMaxBytes(bytes)
+                                .setPreferredMaxBytes(bytes)
+                                .build()));
+    }
+
+    /** Sets a policy of a group to the signature of one role. */
+    public static UnaryOperator<ConfigGroup> policy(String name, String mspId, MSPRoleType role) {
+        Policy policy = Policy.newBuilder()
+                .setType(Policy.PolicyType.SIGNATURE_VALUE)
+                .setValue(SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(mspId, role)))
+                        .toByteString())
+                .build();
+        return group -> group.toBuilder()
+                .putPolicies(
+                        name,
+                        ConfigPolicy.newBuilder()
+                                .setModPolicy("Admins")
+                                .setPolicy(policy)
+                                .build())
+                .build();
+    }
+
+    public static UnaryOperator<ConfigGroup> withoutPolicy(String name) {
+        return group -> group.toBuilder().removePolicies(name).build();
+    }
+
+    /** Applies several edits in their order. */
+    public static UnaryOperator<ConfigGroup> all(List<UnaryOperator<ConfigGroup>> edits) {
+        return group -> {
+            ConfigGroup result = group;
+            for (UnaryOperator<ConfigGroup> edit : edits) {
+                result = edit.apply(result);
+            }
+            return result;
+        };
+    }
+
+    /** Applies an edit to a group below this one. */
+    public static UnaryOperator<ConfigGroup> in(String name, UnaryOperator<ConfigGroup> edit) {
         return group -> group.toBuilder()
                 .putGroups(name, edit.apply(group.getGroupsOrThrow(name)))
                 .build();
@@ -145,9 +225,13 @@ public final class ConfigEdits {
                 .build();
     }
 
-    private static <M> M parse(com.google.protobuf.Parser<M> parser, ConfigValue value) {
+    private static <M> M parse(Parser<M> parser, ConfigValue value) {
+        return parse(parser, value.getValue());
+    }
+
+    private static <M> M parse(Parser<M> parser, ByteString bytes) {
         try {
-            return parser.parseFrom(value.getValue());
+            return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("the channel's own configuration does not parse", e);
         }
