@@ -7,6 +7,10 @@ import dev.grapevine.ledger.rocks.FileWindow;
 import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import dev.grapevine.ledger.takeover.LevelDbFiles.Entry;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.handler.codec.compression.DecompressionException;
+import io.grpc.netty.shaded.io.netty.handler.codec.compression.Snappy;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,6 +27,9 @@ final class LevelDbTable implements Closeable {
     private static final long MAGIC = 0xdb4775248b80fb57L;
     private static final int BLOCK_TRAILER = 5;
     private static final int SNAPPY = 1;
+
+    /** Snappy's densest element is a copy of 64 bytes, which takes three. */
+    private static final int HIGHEST_RATIO = 22;
 
     private final Path path;
     private final FileWindow file;
@@ -94,7 +101,26 @@ final class LevelDbTable implements Closeable {
             throw new IOException("a block has a wrong checksum");
         }
         byte[] block = Arrays.copyOf(stored, end);
-        return stored[end] == SNAPPY ? Snappy.unpack(block) : block;
+        return stored[end] == SNAPPY ? decompress(block) : block;
+    }
+
+    /** @throws IOException if the bytes are not in Snappy's raw format, or do not expand to the size that they declare */
+    static byte[] decompress(byte[] packed) throws IOException {
+        int size = CodedInputStream.newInstance(packed).readRawVarint32();
+        if (size < 0 || size / HIGHEST_RATIO > packed.length) {
+            throw new IOException("a compressed block of " + packed.length + " bytes declares the size " + size);
+        }
+        byte[] block = new byte[size];
+        ByteBuf output = Unpooled.wrappedBuffer(block).clear();
+        try {
+            new Snappy().decode(Unpooled.wrappedBuffer(packed), output);
+        } catch (DecompressionException | IndexOutOfBoundsException | IllegalArgumentException e) {
+            throw new IOException("a compressed block refers to bytes outside itself", e);
+        }
+        if (output.isWritable()) {
+            throw new IOException("a compressed block is shorter than it declares");
+        }
+        return block;
     }
 
     /** Each key shares a prefix with the key before it, and ends with the sequence number and the kind of the entry. */

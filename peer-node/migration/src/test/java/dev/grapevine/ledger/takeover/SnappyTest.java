@@ -20,6 +20,14 @@ class SnappyTest {
         assertThat(unpack("81f403 0061" + "fe0100".repeat(1000))).asString().isEqualTo("a".repeat(64_001));
     }
 
+    @Test
+    void aCopyMayReachBackSixtyFourKibibytes() throws IOException {
+        assertThat(unpack("818004 f4feff 62" + "61".repeat(65_534) + "06ffff"))
+                .asString()
+                .hasSize(65_537)
+                .endsWith("aba");
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a size of 2 GiB, ffffffff07 0061",
@@ -36,6 +44,6 @@ class SnappyTest {
     }
 
     private static byte[] unpack(String hex) throws IOException {
-        return Snappy.unpack(HexFormat.of().parseHex(hex.replace(" ", "")));
+        return LevelDbTable.decompress(HexFormat.of().parseHex(hex.replace(" ", "")));
     }
 }
