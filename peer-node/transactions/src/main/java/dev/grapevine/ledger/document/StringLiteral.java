@@ -1,12 +1,13 @@
 package dev.grapevine.ledger.document;
 
+import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 
 /**
  * Reads a JSON string whose syntax has been checked, once from its start. As in Go's library, a lone surrogate and each byte that is not UTF-8 become
  * U+FFFD.
  */
-final class StringLiteral {
+public final class StringLiteral {
     static final String ESCAPE_LETTERS = "\"\\/bfnrt";
 
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
@@ -20,6 +21,11 @@ final class StringLiteral {
     StringLiteral(byte[] text, int quote) {
         this.text = text;
         this.position = quote + 1;
+    }
+
+    /** Returns the text of a literal, which includes its quotes. */
+    public static String decode(ByteString literal) {
+        return new StringLiteral(literal.toByteArray(), 0).decode();
     }
 
     /** The position of the next byte that is not an ASCII character that stands for itself in a string. */

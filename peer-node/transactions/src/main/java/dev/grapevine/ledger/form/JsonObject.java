@@ -3,6 +3,7 @@ package dev.grapevine.ledger.form;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.JsonReader.MalformedException;
 import dev.grapevine.ledger.document.JsonScanner;
+import dev.grapevine.ledger.document.StringLiteral;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class JsonObject extends JsonScanner {
     @Override
     protected void name(int start, int end) {
         if (depth() == 1) {
-            member = unquote(source.substring(start, end));
+            member = StringLiteral.decode(source.substring(start, end));
         }
     }
 
@@ -94,27 +95,5 @@ public final class JsonObject extends JsonScanner {
     @Override
     protected void close(int end) {
         scalar(valueStart, end);
-    }
-
-    /** The text that a well-formed string stands for. */
-    public static String unquote(ByteString string) {
-        String inner = string.substring(1, string.size() - 1).toStringUtf8();
-        if (inner.indexOf('\\') < 0) {
-            return inner;
-        }
-        StringBuilder plain = new StringBuilder(inner.length());
-        for (int index = 0; index < inner.length(); index++) {
-            char next = inner.charAt(index);
-            if (next != '\\') {
-                plain.append(next);
-            } else if (inner.charAt(++index) == 'u') {
-                plain.append((char) Integer.parseInt(inner.substring(index + 1, index + 5), 16));
-                index += 4;
-            } else {
-                int escape = "bfnrt".indexOf(inner.charAt(index));
-                plain.append(escape < 0 ? inner.charAt(index) : "\b\f\n\r\t".charAt(escape));
-            }
-        }
-        return plain.toString();
     }
 }

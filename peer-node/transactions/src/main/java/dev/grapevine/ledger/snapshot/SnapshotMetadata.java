@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.StringLiteral;
 import dev.grapevine.ledger.form.JsonObject;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
@@ -107,7 +108,7 @@ public record SnapshotMetadata(
             if (value.byteAt(0) != '"') {
                 throw new InvalidSnapshotException("'" + name + "' in " + file + " must be a string");
             }
-            return JsonObject.unquote(value);
+            return StringLiteral.decode(value);
         }
 
         ByteString hex(String name) throws InvalidSnapshotException {

@@ -19,6 +19,7 @@ class JsonObjectTest {
     void tellsTheMembersOfAnObject() {
         assertThat(names(" { \"a\" : 1 , \"b\\u0063\" : { \"inner\" : [ true , null ] } } "))
                 .contains(List.of("a", "bc"));
+        assertThat(names("{\"_\\ud800\": 1}")).contains(List.of("_\ufffd"));
         assertThat(names("{}")).contains(List.of());
         assertThat(names("null")).contains(List.of());
         assertThat(JsonObject.read(ByteString.copyFromUtf8("{\"a\":[1, 2]}")).orElseThrow())
