@@ -1,7 +1,5 @@
 package dev.grapevine.cli.dev;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
@@ -12,6 +10,9 @@ import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,13 +66,13 @@ record NetworkFile(Path file, boolean sideEffects) {
 
     private Item parse() {
         ByteString content = Input.read(file);
-        if (file.toString().endsWith(".json")) {
-            // JSON is YAML, except that it may be indented with tabs, and may escape a slash.
-            String text = content.toString(ISO_8859_1).replace('\t', ' ').replaceAll("(\\\\\\\\)|\\\\(/)", "$1$2");
-            content = ByteString.copyFrom(text, ISO_8859_1);
-        }
         try {
-            return new Item(YamlText.parse(content), file.toString());
+            boolean isJson = file.toString().endsWith(".json");
+            return new Item(
+                    isJson ? GoJson.parse(file.toString(), content).asTyped() : YamlText.parse(content),
+                    file.toString());
+        } catch (JsonException e) {
+            throw new CommandFailure(Printable.reason(e));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(file + " " + e.getMessage());
         }

@@ -51,7 +51,7 @@ class CallOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
     {"Args":["put",5]} | a=b | element 2 of "Args" must be a string, not 5
-    {Args:[put]} | a=b | expected a key in double quotes
+    {Args:[put]} | a=b | was expecting double-quote to start field name
     {"Function":"put","Arg":["a"]} | a=b | must have the keys "Args" or "Function" and no others
     put | {"price":"seven"} | "price" is not base64
     put | price | --transient needs KEY=VALUE

@@ -2,6 +2,7 @@ package dev.grapevine.node.config;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.proto.files.SavedText;
 import dev.grapevine.proto.settings.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,9 +72,8 @@ public final class YamlTree {
                     .results()
                     .map(line -> line.group(1))
                     .toList();
-            // Without its zero bytes, a file in UTF-16 is searched too.
-            String text = saved.toString(StandardCharsets.ISO_8859_1).replace("\0", "");
-            if (lines.isEmpty() || !PIN.matcher(text).find()) {
+
+            if (lines.isEmpty() || !PIN.matcher(SavedText.decode(saved)).find()) {
                 throw e;
             }
             throw new IllegalArgumentException("is not YAML near line " + lines.get(lines.size() - 1)

@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.yaml;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.files.SavedText;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ public final class YamlText {
      * @throws IllegalArgumentException if it cannot be read; the message continues a sentence that begins with the file's name
      */
     public static @Nullable Object parse(ByteString file) {
-        return parse(SavedText.decode(file));
+        return parse(SavedText.decodeStrictly(file));
     }
 
     /** The same of text that has no file. */
@@ -66,7 +67,7 @@ public final class YamlText {
      */
     public static @Nullable Object parseLeniently(ByteString file, BiConsumer<String, Object> replaced) {
         Builder builder = new Builder();
-        return load(SavedText.decode(file), builder, (yaml, text) -> {
+        return load(SavedText.decodeStrictly(file), builder, (yaml, text) -> {
             List<Node> documents = new ArrayList<>();
             yaml.composeAll(new StringReader(text)).forEach(documents::add);
             // An alias shares its anchor's mapping, so the repeats are found under all their keys before any is

@@ -19,10 +19,9 @@ class YamlTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void readsEveryFormInWhichEditorsSaveUnicode(String charset) {
-        for (String mark : new String[] {"", "\ufeff"}) {
-            ByteString saved = ByteString.copyFrom((mark + TEXT).getBytes(Charset.forName(charset)));
-            assertThat(YamlText.parse(saved)).isEqualTo(MEANT);
-        }
+        ByteString saved = ByteString.copyFrom("\ufeff" + TEXT, Charset.forName(charset));
+
+        assertThat(YamlText.parse(saved)).isEqualTo(MEANT);
     }
 
     @ParameterizedTest

@@ -1,44 +1,40 @@
-package dev.grapevine.crypto.yaml;
+package dev.grapevine.proto.files;
 
 import com.google.protobuf.ByteString;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/** The text of a file in UTF-8 or UTF-16. As YAML has it, a byte-order mark tells them apart, or the zero in the first character, which is plain. */
-final class SavedText {
-    private static final int MARK = 0xfeff;
-    private static final int SWAPPED_MARK = 0xfffe;
+/** Decodes a file in UTF-8, or in UTF-16 with a byte order mark, which PowerShell writes. The text has no mark. */
+public final class SavedText {
+    private static final ByteString BIG_ENDIAN = ByteString.fromHex("feff");
+    private static final ByteString LITTLE_ENDIAN = ByteString.fromHex("fffe");
 
     private SavedText() {}
 
-    /** @throws IllegalArgumentException if it is in neither, saying in which line and what to do: the rest of a sentence about the file */
-    static String decode(ByteString bytes) {
+    /** Replaces invalid bytes with U+FFFD. */
+    public static String decode(ByteString bytes) {
+        String text = bytes.toString(charset(bytes));
+        return text.startsWith("\ufeff") ? text.substring(1) : text;
+    }
+
+    /** Refuses invalid bytes with an {@link IllegalArgumentException}, whose message continues a sentence about the file. */
+    public static String decodeStrictly(ByteString bytes) {
         Charset charset = charset(bytes);
-        CharBuffer text = CharBuffer.allocate(bytes.size());
-        boolean fails = charset.newDecoder()
-                .decode(bytes.asReadOnlyByteBuffer(), text, true)
-                .isError();
-        text.flip();
-        if (fails) {
-            long line = 1 + text.chars().filter(each -> each == '\n').count();
+        CharBuffer valid = CharBuffer.allocate(bytes.size());
+        if (charset.newDecoder()
+                .decode(bytes.asReadOnlyByteBuffer(), valid, true)
+                .isError()) {
+            long line = 1 + valid.flip().chars().filter(each -> each == '\n').count();
             throw new IllegalArgumentException(
                     "has bytes in line " + line + " that are not valid " + charset + "; save it as UTF-8");
         }
-        return text.length() > 0 && text.charAt(0) == MARK
-                ? text.subSequence(1, text.length()).toString()
-                : text.toString();
+        return decode(bytes);
     }
 
     private static Charset charset(ByteString bytes) {
-        int first = bytes.size() < 2
-                ? 0
-                : Byte.toUnsignedInt(bytes.byteAt(0)) << Byte.SIZE | Byte.toUnsignedInt(bytes.byteAt(1));
-        if (first == MARK || (first != 0 && first <= 0xff)) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return first == SWAPPED_MARK || (first != 0 && (first & 0xff) == 0)
-                ? StandardCharsets.UTF_16LE
+        return bytes.startsWith(BIG_ENDIAN) || bytes.startsWith(LITTLE_ENDIAN)
+                ? StandardCharsets.UTF_16
                 : StandardCharsets.UTF_8;
     }
 }

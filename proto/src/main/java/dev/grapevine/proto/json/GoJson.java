@@ -2,6 +2,7 @@ package dev.grapevine.proto.json;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.SavedText;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,8 +37,6 @@ public final class GoJson {
 
     private static final Pattern INTEGER = Pattern.compile("-?\\d{1,20}");
     private static final BigInteger MAX_UINT64 = BigInteger.TWO.pow(Long.SIZE).subtract(BigInteger.ONE);
-    /** Errors do not quote longer values, which may be private keys. */
-    private static final int MAX_QUOTED = 24;
 
     private final Document document;
     private final String name;
@@ -59,8 +58,8 @@ public final class GoJson {
      * @param source what error messages call the document, usually a file name
      */
     public static GoJson parse(String source, ByteString bytes) throws JsonException {
-        Document document = Document.decode(source, bytes);
-        return new GoJson(document, "the document", 0, List.of(Parser.parse(document)));
+        Document document = new Document(source, SavedText.decode(bytes));
+        return new GoJson(document, "the document", 0, List.of(document.parse()));
     }
 
     public Kind kind() {
@@ -157,6 +156,29 @@ public final class GoJson {
         };
     }
 
+    /** Reads the value as YAML is read here: keys keep their order and must be distinct, and a scalar is its text. */
+    public @Nullable Object asTyped() throws JsonException {
+        if (kind() == Kind.OBJECT) {
+            Map<String, @Nullable Object> map = new LinkedHashMap<>();
+            for (Node node : children()) {
+                GoJson member = new GoJson(document, quote(node.key()), offset, List.of(node));
+                if (map.containsKey(node.key())) {
+                    throw member.error("is a duplicate key");
+                }
+                map.put(node.key(), member.asTyped());
+            }
+            return map;
+        }
+        if (kind() == Kind.ARRAY) {
+            List<@Nullable Object> list = new ArrayList<>();
+            for (GoJson element : elements()) {
+                list.add(element.asTyped());
+            }
+            return list;
+        }
+        return kind() == Kind.NULL ? null : last(occurrences).orElseThrow().scalar();
+    }
+
     /**
      * Returns an error that points at this value.
      *
@@ -208,7 +230,7 @@ public final class GoJson {
         String found = node.kind().description;
         if (node.kind() != Kind.OBJECT
                 && node.kind() != Kind.ARRAY
-                && node.scalar().length() <= MAX_QUOTED) {
+                && node.scalar().length() <= Node.MAX_QUOTED) {
             found = node.kind() == Kind.STRING ? "the string " + quote(node.scalar()) : node.scalar();
         }
         return document.error(node.offset(), name + " must be " + wanted + ", not " + found);

@@ -10,4 +10,7 @@ import java.util.List;
  * @param scalar the contents of a string, or a number or literal as it is written
  * @param children the members or elements in the order of the document, including duplicate keys
  */
-record Node(int offset, String key, GoJson.Kind kind, String scalar, List<Node> children) {}
+record Node(int offset, String key, GoJson.Kind kind, String scalar, List<Node> children) {
+    /** Errors do not quote longer values, which may be private keys. */
+    static final int MAX_QUOTED = 24;
+}

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The expected values are those of Go's {@code json.Unmarshal}. */
 class GoJsonTest {
@@ -58,17 +59,17 @@ class GoJsonTest {
     {"o": "-----BEGIN PRIVATE KEY----- secret"} | column 7: "o" must be an object, not a string
     [] | column 1: the document must be an object, not an array
     `` | column 1: expected a value but found nothing
-    {"s": "a",} | column 10: JSON allows no comma before '}'
-    {"s": "a"} {} | column 12: expected the end of the JSON but found '{'
-    {"s": "a" | column 10: expected ',' or '}' but found the end of the text
-    {"s": "a | column 7: a string has no closing quote
-    {"i": 01} | column 8: expected ',' or '}' but found '1'
-    {"b": True} | column 7: expected a value but found 'T'
-    {"s" "a"} | column 6: expected ':' but found '"'
-    // note | column 1: expected a value but found a comment, which JSON does not allow
-    {'s': 1} | column 2: expected a key in double quotes but found a single quote; JSON needs double quotes
-    {"s": “a”} | column 7: expected a value but found a typographic quote; JSON needs straight double quotes
-    {"s": "C:\\data"} | column 10: a string contains an invalid escape; write a backslash as \\\\
+    {"s": "a",} | column 11: Unexpected character ('}' (code 125)): was expecting double-quote to start field name
+    {"s": "a"} {} | column 12: expected the end of the JSON but found another value
+    {"s": "a" | column 10: Unexpected end-of-input: expected close marker for Object
+    {"s": "a | column 9: Unexpected end-of-input: was expecting closing quote for a string value
+    {"i": 01} | column 8: Invalid numeric value: Leading zeroes not allowed
+    {"i": NaN} | column 10: Non-standard token 'NaN'
+    {"s" "a"} | column 6: Unexpected character ('"' (code 34)): was expecting a colon to separate field name and value
+    // note | column 1: Unexpected character ('/' (code 47)): maybe a (non-standard) comment?
+    {'s': 1} | column 2: Unexpected character (''' (code 39)): was expecting double-quote to start field name
+    {“s”: 1} | column 2: Unexpected character ('“' (code 8220 / 0x201c)): was expecting double-quote to start field name
+    {"s": "C:\\data"} | column 11: Unrecognized character escape 'd' (code 100)
     """)
     void refusesWhatGoRefusesWithPositionAndCause(String json, String error) {
         assertThatThrownBy(() -> read(json)).isInstanceOf(JsonException.class).hasMessage("a.json, line 1, " + error);
@@ -77,13 +78,35 @@ class GoJsonTest {
     @Test
     void countsLines() {
         assertThatThrownBy(() -> read("{\r\n  \"s\": \"first\r\nsecond\"}"))
-                .hasMessageStartingWith("a.json, line 2, column 14: a string contains a line break");
+                .hasMessageStartingWith("a.json, line 2, column 14: Illegal unquoted character");
+    }
+
+    @Test
+    void doesNotQuoteASecretWhoseQuotesAreMissing() {
+        assertThatThrownBy(() -> parse("{\"key\": " + "a".repeat(24) + "secret}"))
+                .hasMessageContaining("Unrecognized token '" + "a".repeat(24) + "...'");
+    }
+
+    @Test
+    void readsLongStringsLongNumbersAndInvalidUtf8AsGoDoes() throws JsonException {
+        assertThat(parse('"' + "a".repeat(20_000_001) + '"').string().length()).isEqualTo(20_000_001);
+        assertThat(parse("1." + "0".repeat(2_000)).float64()).isEqualTo(1);
+        assertThat(GoJson.parse("a.json", ByteString.fromHex("22e922")).string())
+                .isEqualTo("\ufffd");
+    }
+
+    @Test
+    void readsValuesAsTheyWereTyped() throws JsonException {
+        assertThat(parse("{\n\t\"z\": [1.10, true, null],\n\t\"a\": \"x\\/y\"}").asTyped())
+                .hasToString("{z=[1.10, true, null], a=x/y}");
+        assertThatThrownBy(() -> parse("{\"a\": 1, \"a\": 2}").asTyped())
+                .hasMessage("a.json, line 1, column 15: \"a\" is a duplicate key");
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
-    void readsTheEncodingsOfWindows(String encoding, boolean byteOrderMark) throws JsonException {
-        ByteString file = ByteString.copyFrom((byteOrderMark ? "\ufeff" : "") + "\"é\"", Charset.forName(encoding));
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsTheEncodingsOfWindows(String encoding) throws JsonException {
+        ByteString file = ByteString.copyFrom("\ufeff\"é\"\r\n", Charset.forName(encoding));
 
         assertThat(GoJson.parse("a.json", file).string()).isEqualTo("é");
     }

@@ -87,7 +87,9 @@ class ServiceAddressTest {
     @Test
     void theVariableMustHoldAnObject() {
         assertThatThrownBy(() -> TemplateValues.of(Map.of(VARIABLE, "{peername:peer0}")))
-                .hasMessage(VARIABLE + ", line 1, column 2: expected a key in double quotes but found 'p'");
+                .hasMessage(
+                        VARIABLE
+                                + ", line 1, column 2: Unexpected character ('p' (code 112)): was expecting double-quote to start field name");
         assertThatThrownBy(() -> TemplateValues.of(Map.of(VARIABLE, "\"peer0\"")))
                 .hasMessageContaining("must be an object");
     }

@@ -58,7 +58,7 @@ class CollectionsFileTest {
     "membersOnlyRead": true | "membersOnlyRead" is not a known key
     "endorsementPolicy": {"signature": "OR('A.peer')"} | "signature" is not a known key
     "name": "" | "name" is missing or empty
-    "maxPeerCount": 2, | JSON allows no comma before '}'
+    "maxPeerCount": 2, | was expecting double-quote to start field name
     """)
     void aMistakeIsRefusedWithFileAndPosition(String settings, String error) {
         assertThatThrownBy(() -> read(settings))
