@@ -4,20 +4,21 @@ import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the peer to ask for a block's validation codes, and remembers why others have failed. It runs on the event loop. */
 final class CodeSources {
-    private static final int MAX_DOUBLINGS = 4;
+    private static final Backoff PAUSES = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(16));
     private static final int MAX_NAMED = 5;
 
     private record Failure(String reason, int streak, long at) {}
@@ -45,7 +46,7 @@ final class CodeSources {
     private boolean isBackingOff(ChannelPeer peer) {
         Failure last = failures.get(peer.pkiId());
         return last != null
-                && loop.nanoTime() - last.at() < TimeUnit.SECONDS.toNanos(1L << Math.min(last.streak(), MAX_DOUBLINGS));
+                && loop.nanoTime() - last.at() < PAUSES.after(last.streak() + 1).toNanos();
     }
 
     private Optional<Failure> failure(ChannelPeer peer) {

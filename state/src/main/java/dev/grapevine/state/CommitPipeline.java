@@ -10,6 +10,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Call;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class CommitPipeline {
     private static final int MAX_IN_FLIGHT = 1024;
     private static final long MAX_BYTES_IN_FLIGHT = 32L << 20;
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff RETRIES = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final Duration HANGING = Duration.ofSeconds(30);
 
     private record Given(VerifiedBlock block, long since) {}
@@ -218,8 +219,8 @@ final class CommitPipeline {
             halt.meanwhile("block " + block + " could not be stored: " + failure);
         }
         if (mustRetry && unanswered == 0) {
-            again.set(Duration.ofSeconds(1L << Math.min(failures, MAX_DOUBLINGS)), this::giveAgain);
             failures++;
+            again.set(RETRIES.after(failures), this::giveAgain);
         }
         if (failure == null) {
             settle();

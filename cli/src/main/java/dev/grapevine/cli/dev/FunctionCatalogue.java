@@ -7,8 +7,8 @@ import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.time.Completions;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -45,7 +45,7 @@ final class FunctionCatalogue {
                             chaincode,
                             ParameterNames.in(contract.spec().directory())));
         } catch (ExecutionException e) {
-            throw new IOException(Printable.reason(Objects.requireNonNullElse(e.getCause(), e)), e);
+            throw new IOException(Printable.reason(Completions.cause(e)), e);
         }
     }
 

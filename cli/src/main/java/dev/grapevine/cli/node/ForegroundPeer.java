@@ -17,6 +17,7 @@ import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.settings.OperationsKeys;
+import dev.grapevine.proto.time.Completions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ final class ForegroundPeer {
                 }
             });
         } catch (CompletionException e) {
-            throw new CommandFailure("the peer cannot start", e.getCause() == null ? e : e.getCause());
+            throw new CommandFailure("the peer cannot start", Completions.cause(e));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             throw new CommandFailure("the peer cannot start", e);
         } catch (IOException e) {

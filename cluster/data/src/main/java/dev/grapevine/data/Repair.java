@@ -7,6 +7,7 @@ import dev.grapevine.proto.extension.DataDigest;
 import dev.grapevine.proto.extension.DataNames;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Repair {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(32);
+    private static final Backoff PAUSES = Backoff.doubling(SHORTEST, Duration.ofSeconds(32));
     private static final Duration AT_ONCE = Duration.ofMillis(10);
 
     /** Catching up ends when comparisons have yielded no entry from before the start for this long. */
@@ -52,7 +53,7 @@ final class Repair {
     private final EntryStore store;
     private final Sources sources;
     private final Alarm alarm;
-    private Duration pause = SHORTEST;
+    private int calmTurns;
     private @Nullable PkiId partner;
     private boolean suspicious;
     private boolean askedPartner;
@@ -166,15 +167,15 @@ final class Repair {
     }
 
     private void hurry(Duration delay) {
-        pause = SHORTEST;
+        calmTurns = 0;
         alarm.setAtLatest(delay, this::turn);
     }
 
     private void turn() {
-        alarm.set(scheduler.untilNext(pause), this::turn);
+        alarm.set(scheduler.untilNext(PAUSES.after(calmTurns + 1)), this::turn);
         // Whoever has just started may have asked in vain while its links were being made.
         if (isComplete) {
-            pause = pause.compareTo(LONGEST) < 0 ? pause.multipliedBy(2) : LONGEST;
+            calmTurns++;
         }
         store.expire(scheduler.wallTime());
         List<PkiId> neighbours = peers.neighbours(scope);

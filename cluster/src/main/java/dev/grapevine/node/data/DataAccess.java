@@ -14,10 +14,10 @@ import dev.grapevine.node.Subscriptions;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.time.Completions;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -83,8 +83,7 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
                             if (failure == null) {
                                 done.complete(null);
                             } else {
-                                done.completeExceptionally(
-                                        failure instanceof CompletionException ? failure.getCause() : failure);
+                                done.completeExceptionally(Completions.cause(failure));
                             }
                         });
             });

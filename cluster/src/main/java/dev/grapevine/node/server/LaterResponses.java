@@ -1,11 +1,11 @@
 package dev.grapevine.node.server;
 
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.time.Completions;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -35,8 +35,7 @@ public final class LaterResponses {
     }
 
     private static Status statusOf(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Completions.cause(failure);
         if (cause instanceof StatusRuntimeException thrown) {
             return thrown.getStatus();
         }

@@ -1,5 +1,6 @@
 package dev.grapevine.comm.grpc;
 
+import com.google.common.base.Throwables;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.proto.Printable;
 import io.grpc.Status;
@@ -21,10 +22,7 @@ public final class Reasons {
                     .findFirst()
                     .ifPresent(first -> text.append(": ").append(first));
         }
-        Throwable deepest = status.getCause();
-        while (deepest != null && deepest.getCause() != null) {
-            deepest = deepest.getCause();
-        }
+        Throwable deepest = status.getCause() == null ? null : Throwables.getRootCause(status.getCause());
         if (deepest != null && deepest.getMessage() != null) {
             text.append(" (")
                     .append(CertificateFaults.of(status.getCause()).orElse(deepest.getMessage()))

@@ -8,6 +8,7 @@ import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.RemoteKey;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.time.Completions;
 import java.math.BigInteger;
 import java.security.interfaces.ECPublicKey;
 import java.time.Duration;
@@ -127,7 +128,7 @@ final class TokenKey implements PayloadSigner, RemoteKey {
     }
 
     private static String reason(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Completions.cause(failure);
         return cause instanceof TokenException ? String.valueOf(cause.getMessage()) : String.valueOf(cause);
     }
 

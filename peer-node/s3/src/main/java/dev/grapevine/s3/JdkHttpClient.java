@@ -1,5 +1,6 @@
 package dev.grapevine.s3;
 
+import dev.grapevine.proto.time.Completions;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,7 +90,7 @@ final class JdkHttpClient implements SdkHttpClient {
             timer.await("a response", pending::isDone);
             response = Objects.requireNonNull(pending.getNow(null));
         } catch (CompletionException e) {
-            throw failure(request, size > 0, Objects.requireNonNullElse(e.getCause(), e));
+            throw failure(request, size > 0, Completions.cause(e));
         } finally {
             if (!pending.isDone()) {
                 pending.cancel(true);

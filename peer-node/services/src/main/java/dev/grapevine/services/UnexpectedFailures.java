@@ -4,10 +4,10 @@ import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.node.NotRunningException;
+import dev.grapevine.proto.time.Completions;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +32,7 @@ public final class UnexpectedFailures {
 
     /** Logs the failure of a future, unless it is null or expected. */
     public static void log(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = failure == null ? null : Completions.cause(failure);
         if (cause instanceof RuntimeException && EXPECTED.stream().noneMatch(type -> type.isInstance(cause))) {
             log.error("A client's call failed unexpectedly", cause);
         }

@@ -15,13 +15,13 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.EraseRequest;
 import dev.grapevine.proto.admin.EraseResult;
 import dev.grapevine.proto.admin.ErasureStatus;
+import dev.grapevine.proto.time.Completions;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -86,8 +86,7 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
             } catch (TimeoutException unfinished) {
                 // The next report ends the wait if the operation has been cancelled.
             } catch (ExecutionException e) {
-                throw new IOException(
-                        Printable.reason(Objects.requireNonNull(e.getCause())) + ", so the erasure has failed", e);
+                throw new IOException(Printable.reason(Completions.cause(e)) + ", so the erasure has failed", e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("the wait for the erasure was interrupted");

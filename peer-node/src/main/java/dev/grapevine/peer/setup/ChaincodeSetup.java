@@ -8,6 +8,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Backoff;
+import dev.grapevine.proto.time.Completions;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,8 +76,7 @@ public final class ChaincodeSetup {
             }
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            return Optional.of(
-                    failure(file, e instanceof CompletionException && e.getCause() != null ? e.getCause() : e));
+            return Optional.of(failure(file, Completions.cause(e)));
         }
     }
 

@@ -3,7 +3,6 @@ package dev.grapevine.proto.time;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ public final class Pending<T> {
         Pending<T> pending = new Pending<>(loop);
         boolean isDone = future.isDone();
         CompletableFuture<?> unused = future.whenComplete((result, error) -> {
-            Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+            Throwable cause = error == null ? null : Completions.cause(error);
             if (isDone) {
                 pending.settle(result, cause);
             } else {

@@ -1,6 +1,7 @@
 package dev.grapevine.state.deliver;
 
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * gateway is catching up.
  */
 final class CensorshipMonitor {
-    private static final int MAX_DOUBLINGS = 10;
 
     private final Scheduler scheduler;
     private final Duration usual;
@@ -111,8 +111,7 @@ final class CensorshipMonitor {
         if (scheduler.nanoTime() - lateAt >= OrdererChoice.DISTRUST.toNanos()) {
             lateStreams = 0;
         }
-        Duration patience = usual.multipliedBy(1L << Math.min(lateStreams, MAX_DOUBLINGS));
-        return patience.compareTo(longest) < 0 ? patience : longest;
+        return Backoff.doubling(usual, longest).after(lateStreams + 1);
     }
 
     private void judge(BlockStream judged) {

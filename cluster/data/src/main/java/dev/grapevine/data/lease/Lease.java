@@ -7,6 +7,7 @@ import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,8 +29,7 @@ import java.util.function.Consumer;
 public final class Lease implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final Duration LONGEST_TRY = Duration.ofSeconds(4);
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(20);
-    private static final int MOST_DOUBLINGS = 4;
+    private static final Backoff PAUSES = Backoff.doubling(Duration.ofMillis(20), Duration.ofMillis(320));
 
     /** The part of the duration that counts here, since voters' clocks may run faster. */
     private static final double SAFE_PART = 0.95;
@@ -300,9 +300,7 @@ public final class Lease implements AutoCloseable {
             end(lastFailure);
         } else {
             // Peers that ask at once may split the votes so that none has a majority: one peer has to be first.
-            long longest = SHORTEST_PAUSE
-                    .multipliedBy(1L << Math.min(tries, MOST_DOUBLINGS))
-                    .toNanos();
+            long longest = PAUSES.after(tries + 1).toNanos();
             tries++;
             if (!lent) {
                 giveBack();

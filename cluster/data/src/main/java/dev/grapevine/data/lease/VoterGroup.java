@@ -11,9 +11,9 @@ import dev.grapevine.proto.extension.VoterRecord;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class VoterGroup {
     /** After this time, no request can succeed any more with a vote from the lost disk, even if its sender ignores generations. */
     private static final Duration IN_FLIGHT = Lease.PATIENCE.multipliedBy(2);
 
-    private static final Duration LONGEST_BACKOFF = Duration.ofDays(1);
+    private static final Backoff POLLS = Backoff.doubling(GRACE, Duration.ofDays(1));
 
     /** Skips the tokens that only lost disks may have seen. */
     private static final long TOKEN_GAP = 1_000_000;
@@ -63,7 +63,7 @@ final class VoterGroup {
     private final Map<Integer, VoterRecord> responses = new TreeMap<>();
 
     private final List<Runnable> deferred = new ArrayList<>();
-    private Duration backoff = GRACE;
+    private int doublings;
     private long waitEnd;
 
     VoterGroup(DataPorts ports, Voter voter, VoteSaver saver, VoterRecord saved) {
@@ -184,15 +184,15 @@ final class VoterGroup {
 
     /** Resets the backoff, because a voter may have restarted or become reachable. */
     void pollSoon() {
-        if (backoff.compareTo(GRACE) > 0 && !isRetired()) {
-            backoff = GRACE;
+        if (doublings > 0 && !isRetired()) {
+            doublings = 0;
             polls.set(GRACE, this::poll);
         }
     }
 
     private void poll() {
-        backoff = Collections.min(List.of(backoff.multipliedBy(2), LONGEST_BACKOFF));
-        polls.set(backoff, this::poll);
+        doublings++;
+        polls.set(POLLS.after(doublings + 1), this::poll);
         DataLease request = DataLease.newBuilder()
                 .setScope(scope())
                 .setName("voters")

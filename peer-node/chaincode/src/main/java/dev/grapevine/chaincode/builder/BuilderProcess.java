@@ -4,6 +4,7 @@ import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.ProcessFamily;
+import dev.grapevine.proto.time.Completions;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,7 +72,7 @@ final class BuilderProcess {
             process.started.join();
             return process;
         } catch (CompletionException e) {
-            throw new IOException(Printable.reason(e.getCause() == null ? e : e.getCause()), e);
+            throw new IOException(Printable.reason(Completions.cause(e)), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode.connection;
 
+import com.google.common.base.Throwables;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
@@ -136,7 +137,8 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage>
         String said = cause == null
                 ? Objects.requireNonNullElse(
                         status.getDescription(), status.getCode().name())
-                : rootMessage(cause).replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
+                : String.valueOf(Throwables.getRootCause(cause).getMessage())
+                        .replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
         if (stream.ready().isDone()) {
             stream.end("the stream to the chaincode at " + address.address() + " has ended: " + said
                     + "; see the chaincode's log");
@@ -147,10 +149,6 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage>
         } else {
             stream.end(unreachable(said));
         }
-    }
-
-    private static String rootMessage(Throwable failure) {
-        return failure.getCause() == null ? String.valueOf(failure.getMessage()) : rootMessage(failure.getCause());
     }
 
     private String unreachable(String said) {

@@ -14,11 +14,11 @@ import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
+import dev.grapevine.proto.time.Completions;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -136,7 +136,7 @@ public final class Endorser {
     }
 
     private static void logIfUnexpected(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = failure == null ? null : Completions.cause(failure);
         boolean isRefusal = cause instanceof ProposalException
                 || cause instanceof StatusRuntimeException
                 || cause instanceof EndorsementException

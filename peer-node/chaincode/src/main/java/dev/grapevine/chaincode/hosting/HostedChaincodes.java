@@ -30,6 +30,7 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.ChaincodeStatus;
+import dev.grapevine.proto.time.Completions;
 import dev.grapevine.proto.time.Timeouts;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -42,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
@@ -202,7 +202,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     }
 
     private static ProposalResponse refuse(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Completions.cause(failure);
         if (cause instanceof StatusRuntimeException unavailable) {
             throw unavailable;
         }

@@ -3,11 +3,11 @@ package dev.grapevine.ledger.archive;
 import com.google.common.base.Throwables;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.time.Completions;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +80,7 @@ public final class ArchiveAccess implements AutoCloseable {
                 }
             }
         } catch (ExecutionException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            Throwable cause = Completions.cause(e);
             Throwables.throwIfUnchecked(cause);
             throw cause instanceof IOException failure ? failure : new IOException(cause);
         } catch (InterruptedException e) {

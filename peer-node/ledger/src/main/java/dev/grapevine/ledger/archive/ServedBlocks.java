@@ -12,12 +12,12 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedArchive;
 import dev.grapevine.proto.metrics.LedgerMetrics;
+import dev.grapevine.proto.time.Completions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -151,7 +151,7 @@ public final class ServedBlocks {
         return access.orElseThrow()
                 .start(() -> read(archive, first, last, maxBytes, memory))
                 .exceptionallyCompose(failure -> {
-                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    Throwable cause = Completions.cause(failure);
                     if (cause instanceof IOException fault) {
                         readFailed(first, fault);
                     }

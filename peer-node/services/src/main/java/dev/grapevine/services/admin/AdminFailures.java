@@ -6,13 +6,13 @@ import dev.grapevine.node.NotRunningException;
 import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.time.Completions;
 import dev.grapevine.services.NotJoinedException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,14 +32,9 @@ final class AdminFailures {
                 || cause instanceof LedgerException;
     }
 
-    /** Unwraps the failure of a dependent future. */
-    static Throwable causeOf(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-    }
-
     /** Converts the failure of a long operation, which has been logged. */
     static StatusRuntimeException ofOperation(Throwable failure) {
-        Throwable cause = causeOf(failure);
+        Throwable cause = Completions.cause(failure);
         if (cause instanceof CancellationException) {
             return error(Status.UNAVAILABLE, cause);
         }
@@ -51,7 +46,7 @@ final class AdminFailures {
 
     /** Converts the failure of a call about one channel. {@link LaterResponses} handles those that stay unchanged. */
     static Throwable ofCall(Throwable failure) {
-        Throwable cause = causeOf(failure);
+        Throwable cause = Completions.cause(failure);
         if (cause instanceof NotJoinedException) {
             return error(Status.NOT_FOUND, cause);
         }

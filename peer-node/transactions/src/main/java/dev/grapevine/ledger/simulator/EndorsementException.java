@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.simulator;
 
-import java.util.concurrent.CompletionException;
+import dev.grapevine.proto.time.Completions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,8 @@ public class EndorsementException extends RuntimeException {
 
     /** The message of a failed future's cause. */
     public static String text(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return String.valueOf(cause == null ? "no reason is known" : cause.getMessage());
+        return failure == null
+                ? "no reason is known"
+                : String.valueOf(Completions.cause(failure).getMessage());
     }
 }

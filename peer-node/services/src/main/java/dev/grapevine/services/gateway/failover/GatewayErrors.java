@@ -6,13 +6,13 @@ import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.node.NotRunningException;
+import dev.grapevine.proto.time.Completions;
 import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import java.util.List;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
 /** Errors in the form in which the client libraries take them apart: a code, a text, and what each node said that was asked. */
@@ -34,20 +34,16 @@ public final class GatewayErrors {
         return of(Status.Code.UNAVAILABLE, "this peer is stopping, or has left the channel");
     }
 
-    public static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-    }
-
     /** Why another node has not answered, in one line. */
     public static String describe(Throwable failure) {
-        return cause(failure) instanceof StatusRuntimeException refusal
+        return Completions.cause(failure) instanceof StatusRuntimeException refusal
                 ? Reasons.of(refusal.getStatus())
-                : String.valueOf(cause(failure).getMessage());
+                : String.valueOf(Completions.cause(failure).getMessage());
     }
 
     /** Whatever went wrong, as an answer. */
     public static StatusRuntimeException of(Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = Completions.cause(failure);
         if (cause instanceof StatusRuntimeException refusal) {
             return refusal;
         }
