@@ -4,11 +4,8 @@ import dev.grapevine.channel.store.MessageStore;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.GossipNode;
-import dev.grapevine.gossip.Verifications;
-import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Leadership messages of our own organisation: each is delivered once and never passed on. */
@@ -16,13 +13,13 @@ final class LeadershipInbox {
     private static final long MAX_BYTES = 1 << 20;
 
     private final NodePorts ports;
-    private final Verifications verifications;
+    private final GossipNode node;
     private final MessageStore<PkiId> seen;
     private Consumer<SignedGossipMessage> delivery = message -> {};
 
     LeadershipInbox(GossipNode node, GossipConfig config) {
         this.ports = node.ports();
-        this.verifications = node.verifications();
+        this.node = node;
         this.seen = new MessageStore<>(LeadershipInbox::creator, MAX_BYTES, ports.scheduler(), config.leadershipLife());
     }
 
@@ -51,18 +48,8 @@ final class LeadershipInbox {
                     "foreign-leadership-message",
                     "the sender or creator is not in this peer's organisation");
         } else if (!creator.equals(ports.self().pkiId()) && seen.isFresh(message)) {
-            verify(received, creator);
+            node.verify(received, creator, "leadership-message-of-unknown-identity", valid -> admit(received, valid));
         }
-    }
-
-    private void verify(ReceivedMessage received, PkiId creator) {
-        Optional<PayloadVerifier> verifier = ports.verifierOf(creator);
-        if (verifier.isEmpty()) {
-            ports.drop("leadership-message-of-unknown-identity");
-            return;
-        }
-        verifications.submit(
-                received, () -> received.message().verify(verifier.get()), valid -> admit(received, valid));
     }
 
     private void admit(ReceivedMessage received, boolean valid) {

@@ -5,11 +5,8 @@ import dev.grapevine.channel.store.MessageStore;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.GossipNode;
-import dev.grapevine.gossip.Verifications;
-import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
 
 /**
@@ -20,13 +17,11 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
 final class UnjoinedStateInfo {
     private final GossipNode node;
     private final NodePorts ports;
-    private final Verifications verifications;
     private final MessageStore<ByteString> seen;
 
     UnjoinedStateInfo(GossipNode node, GossipConfig config) {
         this.node = node;
         this.ports = node.ports();
-        this.verifications = node.verifications();
         this.seen = new MessageStore<>(
                 UnjoinedStateInfo::peerAndChannel,
                 StateInfoCache.MAX_BYTES,
@@ -51,18 +46,8 @@ final class UnjoinedStateInfo {
                 || subject.equals(ports.self().pkiId())) {
             ports.drop("state-info-of-unjoined-channel");
         } else if (seen.isFresh(message)) {
-            verify(received, subject);
+            node.verify(received, subject, "state-info-of-unknown-identity", valid -> admit(received, valid));
         }
-    }
-
-    private void verify(ReceivedMessage received, PkiId subject) {
-        Optional<PayloadVerifier> verifier = ports.verifierOf(subject);
-        if (verifier.isEmpty()) {
-            ports.drop("state-info-of-unknown-identity");
-            return;
-        }
-        verifications.submit(
-                received, () -> received.message().verify(verifier.get()), valid -> admit(received, valid));
     }
 
     private void admit(ReceivedMessage received, boolean valid) {

@@ -1,5 +1,6 @@
 package dev.grapevine.cli;
 
+import dev.grapevine.proto.time.Pool;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
@@ -30,9 +31,9 @@ final class HeapGrowth {
     static void watch() {
         if (Runtime.version().feature() > LAST_UNAFFECTED_JAVA) {
             HeapGrowth growth = new HeapGrowth(Runtime.getRuntime()::totalMemory, HeapGrowth::collectIfSerial);
-            Thread thread = new Thread(growth::checkAfterEachCollection, "heap-growth");
-            thread.setDaemon(true);
-            thread.start();
+            Pool.named("heap-growth")
+                    .newThread(growth::checkAfterEachCollection)
+                    .start();
         }
     }
 

@@ -17,7 +17,6 @@ import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.ProgramMessage;
 import java.nio.file.Path;
@@ -220,16 +219,8 @@ public final class Cluster implements AutoCloseable {
                                 List.of(whom.id()),
                                 message,
                                 timeout,
-                                said -> settle(answer, whom, Objects.requireNonNull(said.get(whom.id()))))));
-    }
-
-    private static void settle(CompletableFuture<ByteString> answer, ClusterMember of, Verdict<ByteString> said) {
-        if (said.isAccepted()) {
-            answer.complete(said.value());
-        } else {
-            answer.completeExceptionally(new OperationRefusedException(
-                    of.name() + " " + said.rejection().detail()));
-        }
+                                said -> Messages.settle(
+                                        answer, whom.name(), Objects.requireNonNull(said.get(whom.id()))))));
     }
 
     /**

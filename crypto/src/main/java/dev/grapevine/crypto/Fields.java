@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
+import dev.grapevine.proto.Varint;
 import dev.grapevine.proto.large.Concatenation;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,7 @@ public final class Fields {
     /** A serialised message that has one field, of bytes or text, even if that is empty. */
     public static ByteString serialise(int number, ByteString value) {
         return FieldsWriter.tag(number, FieldCursor.BYTES)
-                .concat(FieldsWriter.varint(value.size()))
+                .concat(Varint.of(value.size()))
                 .concat(value);
     }
 

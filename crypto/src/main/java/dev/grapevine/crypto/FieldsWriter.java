@@ -1,8 +1,7 @@
 package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.proto.Varint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,15 +15,7 @@ import java.util.Objects;
 record FieldsWriter(boolean withUnknown) {
 
     static ByteString tag(int number, int wireType) {
-        return varint(((long) number << 3) | wireType);
-    }
-
-    static ByteString varint(long value) {
-        byte[] bytes = new byte[CodedOutputStream.computeUInt64SizeNoTag(value)];
-        for (int index = 0; index < bytes.length; index++) {
-            bytes[index] = (byte) (((value >>> (7 * index)) & 0x7f) | (index < bytes.length - 1 ? 0x80 : 0));
-        }
-        return UnsafeByteOperations.unsafeWrap(bytes);
+        return Varint.of(((long) number << 3) | wireType);
     }
 
     ByteString write(Fields message) {
@@ -46,7 +37,7 @@ record FieldsWriter(boolean withUnknown) {
             case NUMBER -> {
                 long value = message.number(number);
                 if (value != 0 || field.isInOneof()) {
-                    parts.add(tag(number, FieldCursor.VARINT).concat(varint(value)));
+                    parts.add(tag(number, FieldCursor.VARINT).concat(Varint.of(value)));
                 }
             }
             case BYTES -> {

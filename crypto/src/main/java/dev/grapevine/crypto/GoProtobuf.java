@@ -8,6 +8,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.proto.Varint;
 import dev.grapevine.proto.large.Concatenation;
 import java.util.function.Predicate;
 
@@ -107,17 +108,12 @@ public final class GoProtobuf {
                 ByteString value = isMessage(field, fields)
                         ? filter(field.getMessageType(), fields.value(), keepsUnknown)
                         : fields.value();
-                known.add(varint((fields.number() << 3) | FieldCursor.BYTES), varint(value.size()), value);
+                known.add(Varint.of(((long) fields.number() << 3) | FieldCursor.BYTES), Varint.of(value.size()), value);
             } else if (keepsUnknown.test(fields.field())) {
                 known.add(fields.field());
             }
         }
         return known.toByteString();
-    }
-
-    private static ByteString varint(int number) {
-        ByteString first = ByteString.copyFrom(new byte[] {(byte) (number < 0x80 ? number : number | 0x80)});
-        return number < 0x80 ? first : first.concat(varint(number >>> 7));
     }
 
     private static boolean isMessage(FieldDescriptor field, FieldCursor at) {

@@ -136,17 +136,7 @@ public final class NetworkTrust implements MessageCrypto {
                 .orElseGet(() -> Verdict.rejected(unknown(channel)));
     }
 
-    /**
-     * Checks a signature against a policy of a channel, as services do for their clients.
-     *
-     * @param policy a path, or a name relative to the channel group
-     * @return who has signed
-     */
-    public Verdict<MspIdentity> evaluate(ChannelId channel, String policy, SignedData signed) {
-        return evaluate(channel, (config, signer) -> signer.evaluate(config.policy(policy)), signed);
-    }
-
-    /** Lets the caller choose and evaluate the policy, under the same configuration that has checked the signature. */
+    /** Returns who has signed, if a channel's policy accepts the signer. The configuration that has checked the signature is passed to the policy. */
     public Verdict<MspIdentity> evaluate(
             ChannelId channel, BiFunction<ChannelConfig, SignatureSet, Optional<Rejection>> policy, SignedData signed) {
         Optional<ChannelConfig> config = config(channel);

@@ -2,6 +2,7 @@ package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.jspecify.annotations.Nullable;
 
@@ -92,5 +93,13 @@ public record TransactionHeader(int type, String channel, String transactionId) 
             // The cursor checks each field as it passes it.
         }
         return fields.isWellFormed();
+    }
+
+    /** Returns whether the block's single transaction is a channel configuration. */
+    public static boolean isConfiguration(Block block) {
+        return block.getData().getDataCount() == 1
+                && of(block.getData().getData(0))
+                        .filter(TransactionHeader::isChannelConfiguration)
+                        .isPresent();
     }
 }

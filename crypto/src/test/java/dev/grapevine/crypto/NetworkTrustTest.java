@@ -158,14 +158,23 @@ class NetworkTrustTest {
     void checksServicesCallersByPolicyAndRole() {
         trust.apply(MadeChannel.NAME, MadeChannel.config(), 0);
 
-        assertThat(trust.evaluate(MadeChannel.NAME, ChannelConfig.READERS, signed(MadeChannel.user(ORG2)))
+        assertThat(trust.evaluate(
+                                MadeChannel.NAME,
+                                (config, signer) -> signer.evaluate(config.policy(ChannelConfig.READERS)),
+                                signed(MadeChannel.user(ORG2)))
                         .isAccepted())
                 .isTrue();
-        assertThat(trust.evaluate(MadeChannel.NAME, "/Channel/Application/Org1/Admins", signed(MadeChannel.user(ORG1)))
+        assertThat(trust.evaluate(
+                                MadeChannel.NAME,
+                                (config, signer) -> signer.evaluate(config.policy("/Channel/Application/Org1/Admins")),
+                                signed(MadeChannel.user(ORG1)))
                         .rejection())
                 .extracting(Rejection::reason)
                 .isEqualTo("policy-not-satisfied");
-        assertThat(trust.evaluate(OTHER, ChannelConfig.READERS, signed(MadeChannel.user(ORG1)))
+        assertThat(trust.evaluate(
+                                OTHER,
+                                (config, signer) -> signer.evaluate(config.policy(ChannelConfig.READERS)),
+                                signed(MadeChannel.user(ORG1)))
                         .isAccepted())
                 .isFalse();
         assertThat(trust.evaluateLocalMember(signed(MadeChannel.user(ORG1))).isAccepted())

@@ -4,12 +4,11 @@ import com.google.common.base.Preconditions;
 import dev.grapevine.devnet.layout.DataDirectory;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.files.DurableDirectories;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The saved states that have a name. They stay in the network's directory until they are deleted. One thread at a time may change them. */
 @Internal
@@ -25,15 +24,9 @@ public final class NamedStates {
     }
 
     public List<String> names() throws IOException {
-        if (!Files.exists(data.namedStates())) {
-            return List.of();
-        }
-        try (Stream<Path> states = Files.list(data.namedStates())) {
-            return states.map(state -> String.valueOf(state.getFileName()))
-                    .filter(NAME.asMatchPredicate())
-                    .sorted()
-                    .toList();
-        }
+        return FileLookup.names(data.namedStates()).stream()
+                .filter(NAME.asMatchPredicate())
+                .toList();
     }
 
     /** Saves the ledgers, in place of any state of that name. */

@@ -18,7 +18,7 @@ class CommandDefaultsTest {
     private static Map<String, String> defaults(String organisation, DevContract... contracts) throws IOException {
         Topology topology = Topology.of(
                 List.of("Org1", "Org2"), ImmutableMap.of("mychannel", List.of(), "trade", List.of("Org1")), List.of());
-        Layout layout = Layout.of(topology, Path.of("unused"), 7050, Exposure.LOOPBACK);
+        Layout layout = Layout.of(topology, Path.of("unused"), 7050, Exposure.LOOPBACK, Optional.empty());
         return new CommandDefaults(
                         layout, Stream.of(contracts).map(DevContract::spec).toList())
                 .of(layout.organisation(organisation), Optional.empty());

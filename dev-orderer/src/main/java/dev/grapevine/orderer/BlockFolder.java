@@ -5,11 +5,11 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /**
@@ -25,11 +25,9 @@ final class BlockFolder {
     private BlockFolder(Path folder) throws IOException {
         PrivateFiles.createFolder(folder);
         this.folder = folder;
-        try (Stream<Path> files = Files.list(folder)) {
-            this.height = files.filter(
-                            file -> NAME.matcher(file.getFileName().toString()).matches())
-                    .count();
-        }
+        this.height = FileLookup.names(folder).stream()
+                .filter(NAME.asMatchPredicate())
+                .count();
         for (long number = 0; number < height; number++) {
             if (!Files.exists(file(number))) {
                 throw new IOException(file(number) + " is missing, although later blocks exist. Restore it; or remove "

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -147,10 +146,6 @@ public final class DevelopmentOrderer implements AutoCloseable {
         ChannelId channel = chain.rules().channel();
         channels.put(channel.name(), new OrderingChannel(chain, self, thread));
         log.info("Ordering channel: channel={} nextBlock={}", channel, chain.height());
-    }
-
-    public List<ChannelId> channels() {
-        return channels.keySet().stream().map(ChannelId::new).toList();
     }
 
     /** Number of blocks of a channel; empty if it is not here. */

@@ -77,7 +77,7 @@ class DevelopmentOrdererTest extends OrdererFixture {
         restart();
         broadcast(transaction("b")).next();
 
-        assertThat(service.channels()).containsExactly(CHANNEL, OTHER);
+        assertThat(service.height(OTHER)).isPresent();
         assertThat(service.height(CHANNEL)).contains(4L);
         assertChained(block(0), block(1), block(2), block(3));
         assertThat(lastConfig(block(3))).isEqualTo(2);

@@ -44,17 +44,9 @@ final class PeerMessaging {
                                     List.of(whom),
                                     message,
                                     timeout,
-                                    all -> settle(response, whom, Objects.requireNonNull(all.get(whom))));
+                                    all -> Messages.settle(
+                                            response, whom.toString(), Objects.requireNonNull(all.get(whom))));
                 }));
-    }
-
-    private static void settle(CompletableFuture<ByteString> response, PkiId from, Verdict<ByteString> verdict) {
-        if (verdict.isAccepted()) {
-            response.complete(verdict.value());
-        } else {
-            response.completeExceptionally(new OperationRefusedException(
-                    from + " " + verdict.rejection().detail()));
-        }
     }
 
     Subscription listen(String topic, Executor executor, Function<PeerMessage, ByteString> handler) {

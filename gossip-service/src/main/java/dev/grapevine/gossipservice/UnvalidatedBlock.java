@@ -27,8 +27,9 @@ public final class UnvalidatedBlock {
 
     /** Wraps a block without verifying it, for a test or for copying one ledger into another. */
     public static UnvalidatedBlock of(Block block) {
-        return new UnvalidatedBlock(
-                BareBlock.of(block, isConfiguration(block) ? TxValidationCode.VALID : TxValidationCode.NOT_VALIDATED));
+        return new UnvalidatedBlock(BareBlock.of(
+                block,
+                TransactionHeader.isConfiguration(block) ? TxValidationCode.VALID : TxValidationCode.NOT_VALIDATED));
     }
 
     public long number() {
@@ -42,14 +43,7 @@ public final class UnvalidatedBlock {
 
     /** Returns whether the block holds a channel configuration. */
     public boolean isConfiguration() {
-        return isConfiguration(block);
-    }
-
-    private static boolean isConfiguration(Block block) {
-        return block.getData().getDataCount() == 1
-                && TransactionHeader.of(block.getData().getData(0))
-                        .filter(TransactionHeader::isChannelConfiguration)
-                        .isPresent();
+        return TransactionHeader.isConfiguration(block);
     }
 
     /** Returns each transaction as a serialised {@code common.Envelope}. The list includes the invalid ones. */

@@ -122,6 +122,15 @@ public final class GossipNode {
         return ports;
     }
 
+    /** Checks a message's signature on a worker. The message is dropped for the given reason if its signer's identity is unknown. */
+    public void verify(ReceivedMessage received, PkiId signer, String ifUnknown, Consumer<Boolean> done) {
+        ports.verifierOf(signer)
+                .ifPresentOrElse(
+                        verifier -> verifications.submit(
+                                received, () -> received.message().verify(verifier), done),
+                        () -> ports.drop(ifUnknown));
+    }
+
     /** The checks of whatever peers send, which share one bound. */
     public Verifications verifications() {
         return verifications;

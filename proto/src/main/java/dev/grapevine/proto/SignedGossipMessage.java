@@ -1,7 +1,6 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
@@ -12,8 +11,6 @@ import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.large.Ropes;
 import dev.grapevine.proto.memory.Account;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -183,15 +180,8 @@ public final class SignedGossipMessage {
 
     /** The tag and the length that go before the payload, which is the first field of an envelope. */
     private static ByteString payloadHeader(int length) {
-        try (ByteString.Output header = ByteString.newOutput(8)) {
-            CodedOutputStream output = CodedOutputStream.newInstance(header, 8);
-            output.writeTag(Envelope.PAYLOAD_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-            output.writeUInt32NoTag(length);
-            output.flush();
-            return header.toByteString();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory cannot fail", e);
-        }
+        return Varint.of((Envelope.PAYLOAD_FIELD_NUMBER << 3) | WireFormat.WIRETYPE_LENGTH_DELIMITED)
+                .concat(Varint.of(length));
     }
 
     /** This message with a signed secret beside it: the endpoint meant for the eyes of our own organisation. */

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.tls.Certificates;
 import dev.grapevine.data.Scope;
-import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.AcceptLossRequest;
 import dev.grapevine.proto.admin.AcceptLossResult;
@@ -59,16 +59,11 @@ public record AdminClient(Connection connection) {
     public void rebuild(String channel, long from, Progress progress) {
         RebuildLedger.Builder wanted =
                 RebuildLedger.newBuilder().setChannel(channel).setFrom(from);
-        operateWith(LedgerOperation.newBuilder().setRebuild(wanted), progress);
+        operate(LedgerOperation.newBuilder().setRebuild(wanted), progress);
     }
 
     /** Runs an operation on the peer's ledgers and returns its result. There is no deadline, and the operation ends with the connection. */
-    public OperationReport operate(LedgerOperation.Builder wanted, Consumer<String> progress) {
-        return operateWith(wanted, progress::accept);
-    }
-
-    /** Runs an operation like {@link #operate}, and tells its announcements from its progress. */
-    OperationReport operateWith(LedgerOperation.Builder wanted, Progress progress) {
+    public OperationReport operate(LedgerOperation.Builder wanted, Progress progress) {
         return connection.call(() -> await(wanted, progress));
     }
 
@@ -223,7 +218,7 @@ public record AdminClient(Connection connection) {
                 .getChallenge();
         ByteString payload = request.setCreator(connection.identity().serialized())
                 .setChallenge(challenge)
-                .setNodeTlsCertHash(ClientCertificates.hash(call.getAttributes()))
+                .setNodeTlsCertHash(Certificates.presentedHash(call.getAttributes()))
                 .setTlsCertHash(connection.tlsHash())
                 .build()
                 .toByteString();

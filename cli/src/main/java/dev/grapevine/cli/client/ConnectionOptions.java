@@ -66,7 +66,7 @@ public final class ConnectionOptions {
     public OperationReport operate(LedgerOperation.Builder wanted) {
         try (Connection connection = open(address)) {
             return output.following(
-                    "waiting for " + address, progress -> new AdminClient(connection).operateWith(wanted, progress));
+                    "waiting for " + address, progress -> new AdminClient(connection).operate(wanted, progress));
         } catch (CommandFailure failure) {
             caller.checked();
             throw failure;

@@ -1,13 +1,9 @@
 package dev.grapevine.cli.client;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.ledger.compose.DefinedChaincode;
-import dev.grapevine.proto.ChannelId;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
@@ -79,18 +75,6 @@ public final class OrdererClient implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-    }
-
-    /**
-     * Sends a transaction that writes these bytes, waiting for room first. Such a transaction is ordered and stored but not valid, since no peer
-     * has endorsed it.
-     *
-     * @throws CommandFailure if the ordering service refused an envelope, or went away
-     */
-    public void submit(String channel, ByteString data) {
-        DefinedChaincode undefined =
-                new DefinedChaincode(new ChannelId(channel), "undefined", connection.identity(), List.of());
-        submit(undefined.transaction(undefined.changes().write("bytes", data)));
     }
 
     /**

@@ -2,12 +2,12 @@ package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.comm.grpc.tls.Certificates;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.TlsLayout;
 import dev.grapevine.crypto.pem.TlsPath;
 import java.nio.file.Path;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -87,10 +87,6 @@ public record TlsDirectory(Path path) {
     }
 
     private static ByteString pem(X509Certificate certificate) {
-        try {
-            return Pem.encode("CERTIFICATE", ByteString.copyFrom(certificate.getEncoded()));
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a parsed certificate always has its DER", e);
-        }
+        return Pem.encode("CERTIFICATE", Certificates.der(certificate));
     }
 }

@@ -2,6 +2,7 @@ package dev.grapevine.cli.cluster;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.proto.ProcessFamily;
+import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -40,9 +41,7 @@ final class GuardedJob {
     }
 
     static void inBackground(Runnable task) {
-        Thread thread = new Thread(task, "leased-command");
-        thread.setDaemon(true);
-        thread.start();
+        Pool.named("leased-command").newThread(task).start();
     }
 
     private int awaitEnd(Process command) {

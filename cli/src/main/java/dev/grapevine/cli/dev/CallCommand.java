@@ -6,6 +6,7 @@ import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.devnet.layout.Shell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -45,7 +46,7 @@ record CallCommand(String peer, boolean tls, MemberFiles user, String channel, G
         }
         words.add("--");
         words.addAll(arguments());
-        return words.stream().map(CallCommand::quoted).collect(Collectors.joining(" "));
+        return words.stream().map(Shell.POSIX::quote).collect(Collectors.joining(" "));
     }
 
     private List<String> arguments() throws IOException {
@@ -71,9 +72,5 @@ record CallCommand(String peer, boolean tls, MemberFiles user, String channel, G
                 .with(JsonWriteFeature.ESCAPE_NON_ASCII)
                 .writeValueAsString(Map.of(member, value))
                 .replace("\177", "\\u007F");
-    }
-
-    private static String quoted(String word) {
-        return BARE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -2,6 +2,7 @@ package dev.grapevine.cli.node;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.proto.time.Pool;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -70,11 +71,7 @@ final class HeapTrimmer {
                         .sum(),
                 HeapTrimmer::shrink,
                 HeapTrimmer::allowGrowth);
-        Future<?> unused = Executors.newSingleThreadScheduledExecutor(task -> {
-                    Thread thread = new Thread(task, "heap-trimmer");
-                    thread.setDaemon(true);
-                    return thread;
-                })
+        Future<?> unused = Executors.newSingleThreadScheduledExecutor(Pool.named("heap-trimmer"))
                 .scheduleWithFixedDelay(trimmer::check, INTERVAL.toSeconds(), INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 

@@ -267,7 +267,12 @@ class HostRemediesTest {
                     ledgers.create(channel, RecordedChain.blocks().get(0).toByteString());
                     assertThat(ledgers.openStore(channel).height()).isOne();
                 }
-                new PeerBackup(data, ledgers, new BackupDirectory(data.resolveSibling("backups")), 1)
+                new PeerBackup(
+                                data,
+                                ledgers,
+                                new BackupDirectory(data.resolveSibling("backups")),
+                                1,
+                                (name, conditions) -> {})
                         .ofStopped(Optional.of(new ChannelId("channel0")), Progress.NONE);
             }
         }

@@ -6,6 +6,7 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
 import dev.grapevine.data.transfer.Handover;
 import dev.grapevine.data.transfer.Sources;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,12 +74,7 @@ final class SharedScope {
     private boolean stopped;
 
     /** Names of entries that we will not take, each with whether a later write has replaced it. The others were refused. */
-    private final Map<Long, Boolean> unwanted = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Boolean> eldest) {
-            return size() > MOST_UNWANTED;
-        }
-    };
+    private final Map<Long, Boolean> unwanted = BoundedMap.ofLastPut(MOST_UNWANTED);
 
     SharedScope(Scope scope, DataLimits limits, DataPorts ports) {
         this.scope = scope;

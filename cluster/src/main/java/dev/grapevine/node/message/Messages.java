@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -111,12 +112,17 @@ public final class Messages implements MembershipListener {
         return Verdict.rejected("no-listener", "has no listener for '" + topic + "'");
     }
 
-    /** Sets the listener of a topic, in place of the previous listener. */
-    public void listen(String topic, Consumer<Heard> told) {
-        listen(topic, told, () -> {});
+    /** Completes a future with a member's response, or fails it with the member's refusal. */
+    public static void settle(CompletableFuture<ByteString> response, String member, Verdict<ByteString> said) {
+        if (said.isAccepted()) {
+            response.complete(said.value());
+        } else {
+            response.completeExceptionally(new OperationRefusedException(
+                    member + " " + said.rejection().detail()));
+        }
     }
 
-    /** Also runs {@code overflowed} for each message that is refused because too many wait for the listener. */
+    /** Replaces the listener of a topic. {@code overflowed} runs for each message that is refused because too many wait. */
     public void listen(String topic, Consumer<Heard> told, Runnable overflowed) {
         listeners.put(topic, new Listener(told, overflowed));
     }

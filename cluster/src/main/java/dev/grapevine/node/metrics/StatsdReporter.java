@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.grapevine.comm.grpc.host.Sockets;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -30,11 +31,7 @@ public final class StatsdReporter implements AutoCloseable {
     private final PrometheusMeters meters;
     private final Duration timeout;
     /** One thread sends, and the other closes a socket on which the first is blocked. */
-    private final ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(2, task -> {
-        Thread thread = new Thread(task, "statsd");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(2, Pool.named("statsd"));
 
     private boolean failing;
 

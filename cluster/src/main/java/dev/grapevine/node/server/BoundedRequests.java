@@ -1,8 +1,7 @@
 package dev.grapevine.node.server;
 
 import com.google.protobuf.Message;
-import dev.grapevine.comm.grpc.FrameMarshaller;
-import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.comm.grpc.BoundedMarshaller;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -89,12 +88,6 @@ public final class BoundedRequests {
         };
     }
 
-    /** @param empty of the kind that it should be */
-    @SuppressWarnings("unchecked") // a message parses to one of its kind
-    static <M> M parse(InputStream stream, M empty) throws IOException {
-        return (M) BoundedParser.parse(FrameMarshaller.read(stream), (Message) empty);
-    }
-
     /** @param tooLarge an empty request that is told from others by its identity */
     private record Bounded<Q>(PrototypeMarshaller<Q> usual, Q tooLarge) implements Marshaller<Q> {
         @SuppressWarnings("unchecked") // a builder makes messages of its kind
@@ -113,7 +106,7 @@ public final class BoundedRequests {
             Q empty = usual.getMessagePrototype();
             int most = LARGE.contains(empty.getClass()) ? Integer.MAX_VALUE : MAX_BYTES;
             try {
-                return stream.available() > most ? tooLarge : BoundedRequests.parse(stream, empty);
+                return stream.available() > most ? tooLarge : BoundedMarshaller.parse(stream, empty);
             } catch (IOException e) {
                 return empty;
             }

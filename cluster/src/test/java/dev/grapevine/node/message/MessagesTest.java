@@ -98,7 +98,7 @@ class MessagesTest {
                         MemoryBudget.AMPLE,
                         Meters.NONE),
                 settings);
-        member.messages().listen("version", heard -> heard.answer().accept(Verdict.accepted(heard.value())));
+        member.messages().listen("version", heard -> heard.answer().accept(Verdict.accepted(heard.value())), () -> {});
         loops.add(loop);
         members.add(member);
         loop.execute(member::start);
@@ -168,7 +168,7 @@ class MessagesTest {
     void whoSaysTooMuchKeepsNobodyElseFromBeingHeard() {
         start(3, true);
         List<Messages.Heard> heard = new ArrayList<>();
-        members.get(1).messages().listen("version", heard::add);
+        members.get(1).messages().listen("version", heard::add, () -> {});
         PkiId other = flood();
         heard.clear();
 
@@ -182,7 +182,7 @@ class MessagesTest {
     void aListenerThatIsBusyGetsNoMoreThanItHasRoomFor() {
         start(2, true);
         List<Messages.Heard> heard = new ArrayList<>();
-        members.get(1).messages().listen("version", heard::add);
+        members.get(1).messages().listen("version", heard::add, () -> {});
         PkiId other = flood();
 
         assertThat(heard).hasSizeBetween(200, 260);
@@ -200,7 +200,7 @@ class MessagesTest {
         Messages messages = members.get(0).messages();
         PkiId self = members.get(0).membership().self().pkiId();
         List<Messages.Heard> heard = new ArrayList<>();
-        messages.listen("note", heard::add);
+        messages.listen("note", heard::add, () -> {});
         Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
 
         loops.get(0).execute(() -> {
@@ -216,7 +216,7 @@ class MessagesTest {
 
     /** Returns the reason why a long request to a stalled handler has failed within a minute of a change. */
     private List<String> reasonsAfter(Runnable change) {
-        members.get(1).messages().listen("version", heard -> {});
+        members.get(1).messages().listen("version", heard -> {}, () -> {});
         List<PkiId> asked = List.of(members.get(1).membership().self().pkiId());
         Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
         loops.get(0)
@@ -270,7 +270,8 @@ class MessagesTest {
                         heard -> loops.get(2)
                                 .schedule(
                                         Duration.ofMillis(200),
-                                        () -> heard.answer().accept(Verdict.accepted(WORD))));
+                                        () -> heard.answer().accept(Verdict.accepted(WORD))),
+                        () -> {});
         time.runFor(Duration.ofMillis(5));
         Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
 

@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.StreamEnd;
 import dev.grapevine.comm.grpc.admission.HandshakeByteLimit;
+import dev.grapevine.comm.grpc.tls.Certificates;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Attributes;
@@ -75,7 +76,7 @@ final class ClientStream extends GrpcStream {
         if (!identified) {
             identified = true;
             Attributes attributes = call.getAttributes();
-            identify(peerHash(attributes), attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+            identify(Certificates.presentedHash(attributes), attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         }
     }
 

@@ -3,13 +3,8 @@ package dev.grapevine.comm.grpc;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.StreamEnd;
-import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.proto.time.Scheduler;
-import io.grpc.Attributes;
-import io.grpc.Grpc;
 import java.net.SocketAddress;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,16 +32,6 @@ abstract class GrpcStream implements FrameStream {
         if (address != null) {
             String text = address.toString();
             remoteAddress = text.substring(text.indexOf('/') + 1);
-        }
-    }
-
-    /** The hash of the certificate the other side presented; empty for none. */
-    static ByteString peerHash(Attributes attributes) {
-        SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        try {
-            return session == null ? ByteString.EMPTY : TlsCredentials.hash(session.getPeerCertificates()[0]);
-        } catch (SSLPeerUnverifiedException e) {
-            return ByteString.EMPTY;
         }
     }
 

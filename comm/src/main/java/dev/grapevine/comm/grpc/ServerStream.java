@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.StreamEnd;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.grpc.admission.InboundCall;
+import dev.grapevine.comm.grpc.tls.Certificates;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -24,7 +25,9 @@ final class ServerStream extends GrpcStream {
         super(scheduler, localTlsHash);
         this.call = call;
         this.request = request;
-        identify(peerHash(call.getAttributes()), call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        identify(
+                Certificates.presentedHash(call.getAttributes()),
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
     }
 
     private void closeCall(Status status) {

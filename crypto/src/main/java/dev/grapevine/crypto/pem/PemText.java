@@ -64,17 +64,6 @@ public record PemText(String name, ByteString text) {
         }
     }
 
-    /**
-     * The first private key.
-     *
-     * @throws IllegalArgumentException if there is none that can be used, saying why
-     */
-    public PemKey privateKey() {
-        return privateKeys().stream()
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(name + " " + new PemFault(text).noPrivateKey()));
-    }
-
     /** Returns the private keys that can be used, in their order. */
     public List<PemKey> privateKeys() {
         return Pem.all(text).stream()

@@ -9,6 +9,7 @@ import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.files.DurableDirectories;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The users that applications have enrolled at an organisation's CA. Their private keys stay in the applications, so the workbench acts
@@ -45,16 +45,12 @@ public record EnrolledUsers(Organisation organisation) {
     }
 
     public List<String> names() throws IOException {
-        if (!Files.isDirectory(directory())) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory())) {
-            return files.map(file -> CERTIFICATE.matcher(file.getFileName().toString()))
-                    .filter(Matcher::matches)
-                    .map(name -> ByteString.fromHex(name.group(1)).toStringUtf8())
-                    .sorted()
-                    .toList();
-        }
+        return FileLookup.names(directory()).stream()
+                .map(CERTIFICATE::matcher)
+                .filter(Matcher::matches)
+                .map(name -> ByteString.fromHex(name.group(1)).toStringUtf8())
+                .sorted()
+                .toList();
     }
 
     /** Returns the stand-in for a user's latest certificate, and issues it at its first use. */

@@ -58,13 +58,9 @@ public final class DataDirectory implements Closeable {
 
     /** The network deletes files in this directory. Every version has written the file {@code format} before any of them. */
     private static void requireOwn(Path path) throws IOException {
-        try (Stream<Path> files = Files.list(path)) {
-            if (!Files.exists(path.resolve("format"))
-                    && !files.allMatch(file -> UNCLAIMED.contains(String.valueOf(file.getFileName())))) {
-                throw new IOException(
-                        path
-                                + " holds files that no development network has written; move them away, or use another directory");
-            }
+        if (!Files.exists(path.resolve("format")) && !UNCLAIMED.containsAll(FileLookup.names(path))) {
+            throw new IOException(path
+                    + " holds files that no development network has written; move them away, or use another directory");
         }
     }
 

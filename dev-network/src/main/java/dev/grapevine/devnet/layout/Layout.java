@@ -54,10 +54,6 @@ public record Layout(
 
     private static final int MAX_PORT = 65_535;
 
-    public static Layout of(Topology topology, Path root, int port, Exposure exposure) throws IOException {
-        return of(topology, root, port, exposure, Optional.empty());
-    }
-
     /**
      * Assigns the ports and directories.
      *

@@ -72,7 +72,7 @@ public enum Shell {
 
     public String quote(String text) {
         return switch (this) {
-            case POSIX -> text.matches("[\\w@:./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+            case POSIX -> text.matches("[\\w@:./-][\\w@:./=-]*") ? text : "'" + text.replace("'", "'\\''") + "'";
             case CMD -> "\"" + text + "\"";
             case POWERSHELL -> "'" + text.replace("'", "''") + "'";
         };

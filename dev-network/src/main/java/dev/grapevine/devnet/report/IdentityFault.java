@@ -5,12 +5,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.generate.Enrollment;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -72,14 +72,7 @@ record IdentityFault(Layout layout, Rejection why) {
     }
 
     private static boolean hasIssued(Organisation organisation, X509Certificate certificate) {
-        return read(organisation.ca()).stream().anyMatch(root -> {
-            try {
-                certificate.verify(root.getPublicKey());
-                return true;
-            } catch (GeneralSecurityException e) {
-                return false;
-            }
-        });
+        return read(organisation.ca()).stream().anyMatch(root -> TlsPath.hasIssued(root, certificate));
     }
 
     /** The user may have deleted or replaced a file since the start. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The CA of a network with one organisation and without nodes. */
@@ -31,7 +32,7 @@ final class RunningCa implements Closeable {
     }
 
     RunningCa(Path root, int port, Topology topology) throws IOException {
-        layout = Layout.of(topology, root, port - 4, Exposure.LOOPBACK);
+        layout = Layout.of(topology, root, port - 4, Exposure.LOOPBACK, Optional.empty());
         organisation = layout.organisation("Org1");
         data = DataDirectory.open(root);
         new Credentials(layout, data).complete();

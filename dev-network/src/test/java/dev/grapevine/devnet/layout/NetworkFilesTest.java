@@ -36,7 +36,8 @@ class NetworkFilesTest {
                 Topology.of(organisations, Map.of(CHANNEL.name(), List.of()), List.of(users)),
                 root,
                 7050,
-                Exposure.LOOPBACK);
+                Exposure.LOOPBACK,
+                Optional.empty());
         try (DataDirectory data = DataDirectory.open(root)) {
             new Credentials(layout, data).complete();
         }
@@ -151,7 +152,8 @@ class NetworkFilesTest {
                 new Topology(List.of(member), "ordering.test", Map.of(CHANNEL.name(), List.of()), List.of()),
                 root,
                 7050,
-                exposure);
+                exposure,
+                Optional.empty());
         try (DataDirectory data = DataDirectory.open(root)) {
             new Credentials(layout, data).complete();
         }

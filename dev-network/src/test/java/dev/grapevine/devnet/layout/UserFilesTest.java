@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +26,12 @@ class UserFilesTest {
     Path store;
 
     private Layout prepare(String... organisations) throws IOException {
-        Layout layout =
-                Layout.of(Topology.of(List.of(organisations), Map.of(), List.of()), project, 7050, Exposure.LOOPBACK);
+        Layout layout = Layout.of(
+                Topology.of(List.of(organisations), Map.of(), List.of()),
+                project,
+                7050,
+                Exposure.LOOPBACK,
+                Optional.empty());
         try (DataDirectory data = DataDirectory.open(project)) {
             new Credentials(layout, data).complete();
             new ShellVariables(layout, layout.organisation("Org1")).write(Map.of(ShellVariables.CHAINCODE, "basic"));

@@ -35,7 +35,12 @@ class ProposalReportTest {
     @BeforeEach
     void layOut(@TempDir Path root) throws IOException {
         List<MemberSpec> members = List.of(new MemberSpec("Bank", "bank", "bank.test", 3), MemberSpec.named("Shop"));
-        peers = Layout.of(new Topology(members, Topology.DOMAIN, Map.of(), List.of()), root, 7050, Exposure.LOOPBACK)
+        peers = Layout.of(
+                        new Topology(members, Topology.DOMAIN, Map.of(), List.of()),
+                        root,
+                        7050,
+                        Exposure.LOOPBACK,
+                        Optional.empty())
                 .peers();
     }
 

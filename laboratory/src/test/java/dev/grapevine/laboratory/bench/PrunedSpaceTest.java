@@ -94,7 +94,7 @@ class PrunedSpaceTest {
                 PruneRequest.newBuilder().setChannel(ValidChains.FIRST.name()).setKeep(KEPT);
         try (Connection admin = peer.connect("Admin")) {
             return new AdminClient(admin)
-                    .operate(LedgerOperation.newBuilder().setPrune(request), progress)
+                    .operate(LedgerOperation.newBuilder().setPrune(request), progress::accept)
                     .getPrune();
         }
     }

@@ -61,11 +61,7 @@ public final class ChannelAccess implements AccessControl, Access {
         this(trust, clock, self, new IdemixCallers(System::nanoTime));
     }
 
-    ChannelAccess(NetworkTrust trust, Clock clock, IdemixCallers idemixCallers) {
-        this(trust, clock, ByteString.EMPTY, idemixCallers);
-    }
-
-    private ChannelAccess(NetworkTrust trust, Clock clock, ByteString self, IdemixCallers idemixCallers) {
+    ChannelAccess(NetworkTrust trust, Clock clock, ByteString self, IdemixCallers idemixCallers) {
         this.self = self;
         this.idemixCallers = idemixCallers;
         this.trust = trust;

@@ -127,7 +127,7 @@ class IdemixCallersTest {
             RocksLedger ledger = recorded.channels.require(RecordedLedger.NAME).ledger();
             trust.apply(ledger.channel(), CONFIG, 1);
             DeliverChain chain = new ServedChannel(
-                            ledger, Runnable::run, trust, new ChannelAccess(trust, clock, callers))
+                            ledger, Runnable::run, trust, new ChannelAccess(trust, clock, ByteString.EMPTY, callers))
                     .forReadersOf(ServedChannel.BLOCK_EVENTS);
             assertThat(chain.authorise(member)).isEmpty();
             for (int attempt = 0; attempt < IdemixCallers.BURST; attempt++) {

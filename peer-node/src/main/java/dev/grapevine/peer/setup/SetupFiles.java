@@ -77,11 +77,9 @@ final class SetupFiles {
         if (!FileLookup.isDirectory(path)) {
             return List.of(path);
         }
-        try (Stream<Path> files = Files.list(path)) {
-            return files.filter(file -> !String.valueOf(file.getFileName()).startsWith("."))
-                    .filter(file -> Stream.of(endings).anyMatch(file.toString()::endsWith))
-                    .sorted()
-                    .toList();
-        }
+        return FileLookup.entries(path).stream()
+                .filter(file -> !String.valueOf(file.getFileName()).startsWith("."))
+                .filter(file -> Stream.of(endings).anyMatch(file.toString()::endsWith))
+                .toList();
     }
 }

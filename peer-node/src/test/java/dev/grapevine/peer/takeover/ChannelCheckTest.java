@@ -10,6 +10,7 @@ import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.ledger.takeover.GoBlockFile;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
@@ -48,7 +49,7 @@ class ChannelCheckTest {
 
     private List<String> findings() throws IOException {
         return new GoPeerSurvey(data, data.resolve("snapshots"))
-                .channels((name, block) -> {}).stream()
+                .channels((name, block) -> {}, bytes -> {}).stream()
                         .flatMap(survey -> new ChannelCheck(survey, data).run().stream())
                         .map(Finding::text)
                         .toList();
@@ -171,7 +172,8 @@ class ChannelCheckTest {
                     data.resolve("snapshots/completed/handmade/1"),
                     HandmadeChannel.NAME,
                     new LastBlock(1, hash, hash),
-                    state);
+                    state,
+                    StateDatabase.LEVELDB);
         }
         assertThat(findings()).singleElement().asString().contains("WRONG", "from block 2 on", "V2_0");
     }

@@ -62,6 +62,13 @@ public final class FileLookup {
         }
     }
 
+    /** Returns the names of the {@link #entries}. */
+    public static List<String> names(Path directory) throws IOException {
+        return entries(directory).stream()
+                .map(entry -> String.valueOf(entry.getFileName()))
+                .toList();
+    }
+
     /** Returns the regular files among the {@link #entries}. */
     public static List<Path> files(Path directory) throws IOException {
         List<Path> files = new ArrayList<>();

@@ -66,7 +66,8 @@ public enum Pool {
         return named(threadName);
     }
 
-    private static ThreadFactory named(String name) {
+    /** Returns a factory of daemon threads with a name. */
+    public static ThreadFactory named(String name) {
         return task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);

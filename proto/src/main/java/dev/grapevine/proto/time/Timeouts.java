@@ -17,11 +17,7 @@ public final class Timeouts {
     private Timeouts() {}
 
     private static ScheduledThreadPoolExecutor timer() {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "call-timeouts");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, Pool.named("call-timeouts"));
         timer.setRemoveOnCancelPolicy(true);
         // The thread stays, because a process that has reached its limit of threads could not start another.
         timer.prestartCoreThread();

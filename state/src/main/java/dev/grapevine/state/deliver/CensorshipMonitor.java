@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * gateway is catching up.
  */
 final class CensorshipMonitor {
-
     private final Scheduler scheduler;
     private final Duration usual;
     private final Duration longest;

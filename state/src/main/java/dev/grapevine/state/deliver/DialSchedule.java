@@ -24,9 +24,7 @@ final class DialSchedule {
      * How long every response must be a refusal before that is reported; a channel's newest member may be refused for a moment. The time doubles
      * with each report, since others may be refused as well: peers do not learn by themselves that maintenance has begun.
      */
-    private static final Duration REFUSED = Duration.ofSeconds(10);
-
-    private static final int MOST_DOUBLINGS = 8;
+    private static final Backoff REFUSED = Backoff.doubling(Duration.ofSeconds(10), Duration.ofSeconds(2_560));
 
     private final DeliverConfig config;
     private final Backoff backoff;
@@ -125,7 +123,8 @@ final class DialSchedule {
         if (refusedSince == null) {
             refusedSince = now;
         }
-        boolean isLong = now - refusedSince >= REFUSED.toNanos() << Math.min(refusalsReported, MOST_DOUBLINGS);
+        boolean isLong =
+                now - refusedSince >= REFUSED.after(refusalsReported + 1).toNanos();
         if (isLong) {
             refusedSince = now;
             refusalsReported++;

@@ -55,7 +55,7 @@ final class LoneNode {
         loop.execute(() -> {
             PeerNode node = new PeerNode(ports(trust, snapshots), settings);
             node.shareData(new NoDisk());
-            node.messages().listen(TOPIC, heard -> heard.answer().accept(Verdict.accepted(heard.value())));
+            node.messages().listen(TOPIC, heard -> heard.answer().accept(Verdict.accepted(heard.value())), () -> {});
             node.start();
             node.join(trust.open(GossipSeeds.CHANNEL, genesis).value(), ledger, ValidatingChannel::new);
         });

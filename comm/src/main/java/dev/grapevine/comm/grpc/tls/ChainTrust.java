@@ -7,7 +7,6 @@ import dev.grapevine.crypto.msp.ChainBuilder;
 import dev.grapevine.crypto.msp.ChainBuilder.Purpose;
 import dev.grapevine.proto.RefusedException;
 import java.net.Socket;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -36,15 +35,7 @@ final class ChainTrust extends X509ExtendedTrustManager {
     }
 
     private static List<ByteString> der(Stream<X509Certificate> certificates) {
-        return certificates.map(ChainTrust::der).toList();
-    }
-
-    private static ByteString der(X509Certificate certificate) {
-        try {
-            return ByteString.copyFrom(certificate.getEncoded());
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was read always has its DER", e);
-        }
+        return certificates.map(Certificates::der).toList();
     }
 
     private void check(X509Certificate[] chain, Purpose purpose) throws CertificateException {
@@ -65,7 +56,7 @@ final class ChainTrust extends X509ExtendedTrustManager {
     private static X509Certificate parsed(X509Certificate leaf) throws CertificateException {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(der(leaf).newInput());
+                    .generateCertificate(Certificates.der(leaf).newInput());
         } catch (CertificateException e) {
             throw new CertificateException(CertificateFaults.UNREADABLE + e.getMessage());
         }

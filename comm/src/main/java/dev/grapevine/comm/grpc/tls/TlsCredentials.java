@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -95,10 +94,6 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
     }
 
     public static ByteString hash(Certificate certificate) {
-        try {
-            return Sha256.of(ByteString.copyFrom(certificate.getEncoded()));
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a parsed certificate always has its DER", e);
-        }
+        return Sha256.of(Certificates.der(certificate));
     }
 }

@@ -1,10 +1,10 @@
 package dev.grapevine.chaincode.deploy;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Timestamp;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.time.ClaimedTime;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -43,13 +43,11 @@ public record ClientRequests(SigningIdentity identity, ByteString tlsHash) {
     /** The headers of a new request; its transaction id is the hash of nonce and creator. */
     public Header header(HeaderType type, String channelName, ByteString extension) {
         SignatureHeader signature = signatureHeader();
-        Instant now = Instant.now();
+
         return Header.newBuilder()
                 .setChannelHeader(ChannelHeader.newBuilder()
                         .setType(type.getNumber())
-                        .setTimestamp(Timestamp.newBuilder()
-                                .setSeconds(now.getEpochSecond())
-                                .setNanos(now.getNano()))
+                        .setTimestamp(ClaimedTime.toMessage(Instant.now()))
                         .setChannelId(channelName)
                         .setTxId(Hex.of(Sha256.of(signature.getNonce(), signature.getCreator())))
                         .setTlsCertHash(tlsHash)

@@ -143,10 +143,6 @@ public final class Archive {
                         .get(wanted));
     }
 
-    public static SortedMap<String, ByteString> below(ByteString code, String directory) throws IOException {
-        return below(Packed.of(code), directory);
-    }
-
     /**
      * The files of {@code code.tar.gz} below a directory, by their paths relative to it.
      *

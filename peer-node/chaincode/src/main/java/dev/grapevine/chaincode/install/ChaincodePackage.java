@@ -38,10 +38,6 @@ public record ChaincodePackage(
     private static final String DATABASE = "statedb/";
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+-]*");
 
-    public ChaincodePackage(PackageId id, String type, ByteString metadata, ByteString code, ByteString file) {
-        this(id, type, metadata, Archive.Packed.of(code), Archive.Packed.of(file));
-    }
-
     public static ChaincodePackage read(ByteString file) {
         return read(Archive.Packed.of(file));
     }
@@ -68,10 +64,6 @@ public record ChaincodePackage(
         } catch (IOException e) {
             throw new EndorsementException("could not parse as a chaincode install package: " + e.getMessage());
         }
-    }
-
-    public static ChaincodePackage installed(PackageId id, ByteString file) throws IOException {
-        return installed(id, Archive.Packed.of(file));
     }
 
     /** Reads a package that this peer, an earlier release or a Go peer has installed. */

@@ -7,6 +7,7 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.files.DurableDirectories;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Installed packages in a folder, under the names that Go peers give them: {@code LABEL.HASH.tar.gz}. */
 public final class PackageFolder implements InstalledPackages {
@@ -40,13 +40,11 @@ public final class PackageFolder implements InstalledPackages {
         this.whenAdded = whenAdded;
         this.folder = folder;
         DurableDirectories.create(folder);
-        try (Stream<Path> all = Files.list(folder)) {
-            all.forEach(file -> {
-                Matcher name = NAME.matcher(file.getFileName().toString());
-                if (name.matches()) {
-                    files.put(name.group(1) + ":" + name.group(2), file);
-                }
-            });
+        for (Path file : FileLookup.entries(folder)) {
+            Matcher name = NAME.matcher(file.getFileName().toString());
+            if (name.matches()) {
+                files.put(name.group(1) + ":" + name.group(2), file);
+            }
         }
         list();
     }

@@ -1,23 +1,20 @@
 package dev.grapevine.chaincode.server;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.connection.Outbox;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.comm.grpc.tls.Certificates;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Printable;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -94,21 +91,10 @@ final class RegisterCall extends ServerCall.Listener<ChaincodeMessage> implement
         PackageId id = new PackageId(name);
         try {
             ChaincodeStream candidate = new ChaincodeStream(id, settings, this);
-            registry.admit(id, certificate(), candidate);
+            registry.admit(id, Certificates.presented(call.getAttributes()), candidate);
             stream = candidate;
         } catch (EndorsementException e) {
             refuse(e.text());
-        }
-    }
-
-    private ByteString certificate() {
-        SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        try {
-            return session == null
-                    ? ByteString.EMPTY
-                    : ByteString.copyFrom(session.getPeerCertificates()[0].getEncoded());
-        } catch (SSLPeerUnverifiedException | CertificateEncodingException none) {
-            return ByteString.EMPTY;
         }
     }
 

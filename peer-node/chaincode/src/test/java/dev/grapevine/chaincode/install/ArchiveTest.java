@@ -19,7 +19,9 @@ class ArchiveTest {
                 .file("src/META-INF/other.json", "[]")
                 .packed();
 
-        assertThat(Archive.below(code, "META-INF/")).hasSize(1).containsEntry(index, ByteString.copyFromUtf8("{}"));
+        assertThat(Archive.below(Archive.Packed.of(code), "META-INF/"))
+                .hasSize(1)
+                .containsEntry(index, ByteString.copyFromUtf8("{}"));
     }
 
     @Test

@@ -59,7 +59,8 @@ class ChaincodePackageTest {
         ByteString lax = packageWith("{\"type\": \"ccaas\", \"label\": \"basic\"} and more");
         refused(lax, "metadata.json");
 
-        assertThat(ChaincodePackage.installed(PackageId.of("basic", lax), lax).type())
+        assertThat(ChaincodePackage.installed(PackageId.of("basic", lax), Archive.Packed.of(lax))
+                        .type())
                 .isEqualTo(ChaincodePackage.SERVICE);
     }
 
@@ -70,7 +71,7 @@ class ChaincodePackageTest {
         PackageId id = PackageId.of("basic", whole);
 
         for (int size : new int[] {0, 5, whole.size() / 2}) {
-            assertThatThrownBy(() -> ChaincodePackage.installed(id, whole.substring(0, size)))
+            assertThatThrownBy(() -> ChaincodePackage.installed(id, Archive.Packed.of(whole.substring(0, size))))
                     .hasMessageContaining("is damaged: it has " + size + " bytes")
                     .hasMessageContaining("Replace the file");
         }
@@ -162,7 +163,12 @@ class ChaincodePackageTest {
     private ChaincodePackage service(String name, String json) throws IOException {
         tar.reset();
         ByteString code = with(name, '0', json).packed();
-        return new ChaincodePackage(new PackageId("label:00"), ChaincodePackage.SERVICE, ByteString.EMPTY, code, code);
+        return new ChaincodePackage(
+                new PackageId("label:00"),
+                ChaincodePackage.SERVICE,
+                ByteString.EMPTY,
+                Archive.Packed.of(code),
+                Archive.Packed.of(code));
     }
 
     private ServiceAddress address(String name, String json) throws IOException {

@@ -58,11 +58,6 @@ public record PeerBackup(
     static final Pattern SMALL_FILES =
             Pattern.compile(FORMAT + "|" + ID + "|" + MSP_ID + "|incarnation|lease-votes|data-[0-9a-f]+");
 
-    /** Backs up a directory that no Go peer has used. */
-    public PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory backups, int keep) {
-        this(data, ledgers, backups, keep, (channel, conditions) -> {});
-    }
-
     /** Notes the organisation in a peer's directory, from where it enters the backups. A full disk must not fail the start. */
     public static void noteOrganisation(Path data, MspId organisation) {
         DurableFile file = new DurableFile(data.resolve(MSP_ID));

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -16,6 +17,7 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.upgrade.LedgerUpgrade;
@@ -142,7 +144,7 @@ public final class BlockStore extends ChannelDatabase {
             index(open, batch, block);
             putIds(open, batch, number, ids, index -> false);
             batch.put(open.of(Table.NOTES), ChainKeys.BASE, ChainKeys.base(after));
-            if (StoredBlock.isConfiguration(block)) {
+            if (TransactionHeader.isConfiguration(block)) {
                 batch.put(open.of(Table.NOTES), ChainKeys.PRUNED_CONFIG, block.toByteArray());
             }
             alongside.put(open, batch);
@@ -177,13 +179,8 @@ public final class BlockStore extends ChannelDatabase {
 
     /** The first block of the key history. A pruning keeps the history and the validation codes of its blocks, and a snapshot has neither. */
     public long historyStart() {
-        return use(open -> {
-            try (RocksIterator verdicts = open.db().newIterator(open.of(Table.VERDICTS))) {
-                verdicts.seekToFirst();
-                verdicts.status();
-                return Math.min(base.height(), verdicts.isValid() ? Keys.number(verdicts.key()) : Long.MAX_VALUE);
-            }
-        });
+        Optional<Long> first = use(open -> TableRows.numberAt(open, Table.VERDICTS, RocksIterator::seekToFirst));
+        return Math.min(base.height(), first.orElse(Long.MAX_VALUE));
     }
 
     /** How many blocks there are, those before the first included. For the thread that writes. */
@@ -213,14 +210,7 @@ public final class BlockStore extends ChannelDatabase {
 
     /** The highest block number present; empty in a database without blocks. */
     Optional<Long> last() {
-        return use(open -> {
-            try (RocksIterator blocks = open.db().newIterator(open.of(Table.BLOCKS))) {
-                blocks.seekToLast();
-                Optional<Long> last = blocks.isValid() ? Optional.of(Keys.number(blocks.key())) : Optional.empty();
-                blocks.status();
-                return last;
-            }
-        });
+        return use(open -> TableRows.numberAt(open, Table.BLOCKS, RocksIterator::seekToLast));
     }
 
     /** A serialised block as it is served: with our verdict, if there is one yet. This waits for memory, so pools read from {@link Chain}. */
@@ -297,12 +287,10 @@ public final class BlockStore extends ChannelDatabase {
     /** How many blocks, from the first on, have a verdict or come from a snapshot. */
     public long judgedHeight() {
         return use(open -> {
-            try (RocksIterator verdicts = open.db().newIterator(open.of(Table.VERDICTS))) {
-                verdicts.seekToLast();
-                long judged = verdicts.isValid() ? Keys.number(verdicts.key()) + 1 : 0;
-                verdicts.status();
-                return Math.max(judged, StateNotes.savepoint(open).height());
-            }
+            long judged = TableRows.numberAt(open, Table.VERDICTS, RocksIterator::seekToLast)
+                            .orElse(-1L)
+                    + 1;
+            return Math.max(judged, StateNotes.savepoint(open).height());
         });
     }
 
@@ -407,7 +395,7 @@ public final class BlockStore extends ChannelDatabase {
     private static void index(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
         byte[] number = Keys.number(block.getHeader().getNumber());
         batch.put(open.of(Table.HASHES), BlockHash.ofHeader(block.getHeader()).toByteArray(), number);
-        if (StoredBlock.isConfiguration(block)) {
+        if (TransactionHeader.isConfiguration(block)) {
             batch.put(open.of(Table.NOTES), ChainKeys.LAST_CONFIG, number);
         }
     }

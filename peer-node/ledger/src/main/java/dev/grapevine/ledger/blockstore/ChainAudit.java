@@ -2,6 +2,7 @@ package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.Keys;
@@ -34,7 +35,7 @@ public final class ChainAudit {
         for (long number = first; number < height; number++) {
             Block block = load(number);
             previous = check(block, number, previous);
-            lastConfig = StoredBlock.isConfiguration(block) ? number : lastConfig;
+            lastConfig = TransactionHeader.isConfiguration(block) ? number : lastConfig;
         }
         if (first == base.height()) {
             require(

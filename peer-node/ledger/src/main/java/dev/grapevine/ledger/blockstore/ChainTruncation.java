@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.blockstore;
 
+import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class ChainTruncation {
 
     private long lastConfigBelow(long height) {
         long number = Math.min(store.lastConfig(), height - 1);
-        while (number > 0 && !StoredBlock.isConfiguration(store.load(number))) {
+        while (number > 0 && !TransactionHeader.isConfiguration(store.load(number))) {
             number--;
         }
         return number;

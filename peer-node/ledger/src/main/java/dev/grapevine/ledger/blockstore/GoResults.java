@@ -5,6 +5,7 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.CommitHash;
@@ -22,14 +23,9 @@ import org.rocksdb.RocksIterator;
 public record GoResults(BlockStore store) {
     /** One past the highest block that has a result; 0 if there is none. */
     public long height() {
-        return store.use(open -> {
-            try (RocksIterator rows = open.db().newIterator(open.of(Table.GO_RESULTS))) {
-                rows.seekToLast();
-                long height = rows.isValid() ? Keys.number(rows.key()) + 1 : 0;
-                rows.status();
-                return height;
-            }
-        });
+        return store.use(open -> TableRows.numberAt(open, Table.GO_RESULTS, RocksIterator::seekToLast))
+                        .orElse(-1L)
+                + 1;
     }
 
     /** Whether the lowest result after the genesis block has a commit hash. */

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BareBlock;
 import dev.grapevine.crypto.FieldCursor;
-import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,13 +60,5 @@ public final class StoredBlock {
             throw new InvalidProtocolBufferException("a field is malformed");
         }
         return values;
-    }
-
-    /** Whether the block's single transaction is a channel configuration. */
-    public static boolean isConfiguration(Block block) {
-        return block.getData().getDataCount() == 1
-                && TransactionHeader.of(block.getData().getData(0))
-                        .filter(TransactionHeader::isChannelConfiguration)
-                        .isPresent();
     }
 }

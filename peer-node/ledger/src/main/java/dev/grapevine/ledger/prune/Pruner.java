@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.prune;
 
+import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.BlockRemains;
 import dev.grapevine.ledger.archive.ChainEvidence;
@@ -7,7 +8,6 @@ import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
-import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.rocks.Footprint;
@@ -237,7 +237,7 @@ public final class Pruner implements AutoCloseable {
                 block = store.load(next);
                 history.add(block);
                 remains.add(BlockRemains.of(block));
-                configuration = StoredBlock.isConfiguration(block) ? Optional.of(block) : configuration;
+                configuration = TransactionHeader.isConfiguration(block) ? Optional.of(block) : configuration;
                 transactions += block.getData().getDataCount();
                 bytes += store.storedSize(next++);
                 expanded += block.getSerializedSize();

@@ -4,12 +4,12 @@ import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainKeys;
-import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -75,7 +75,7 @@ final class ChainRepair {
             consider(ofState(StateKeys.entry(row).value()));
         }
         for (byte[] number : salvage.rows().of(Table.NOTES, ChainKeys.LAST_CONFIG)) {
-            consider(salvage.copies(Keys.number(number), StoredBlock::isConfiguration)
+            consider(salvage.copies(Keys.number(number), TransactionHeader::isConfiguration)
                     .fitting()
                     .flatMap(this::ofBlock));
         }
@@ -190,7 +190,7 @@ final class ChainRepair {
     private void append(Block block) {
         store.write(block);
         lastHash = BlockHash.ofHeader(block.getHeader());
-        if (StoredBlock.isConfiguration(block)) {
+        if (TransactionHeader.isConfiguration(block)) {
             enforce(ofBlock(block));
         }
         keepGoResult(salvage, store, block.getHeader());

@@ -144,12 +144,9 @@ public record LedgerRepair(
         if (DatabaseFiles.manifest(database).filter(FileLookup::existsUnchecked).isPresent()) {
             return;
         }
-        List<String> manifests;
-        try (Stream<Path> files = Files.list(database)) {
-            manifests = files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.matches(DatabaseFiles.MANIFEST + "\\d+"))
-                    .toList();
-        }
+        List<String> manifests = FileLookup.names(database).stream()
+                .filter(name -> name.matches(DatabaseFiles.MANIFEST + "\\d+"))
+                .toList();
         if (manifests.size() == 1) {
             progress.announce(channel + ": writing the file CURRENT anew, which names " + manifests.get(0));
             new DurableFile(database.resolve(DatabaseFiles.CURRENT))

@@ -105,6 +105,16 @@ public final class TableRows {
         return find(open, table, start, from, RocksIterator::seekToLast);
     }
 
+    /** Returns the number at which a seek ends in a table whose keys are block numbers, without copying the value. */
+    public static Optional<Long> numberAt(RocksTables open, Table table, Consumer<RocksIterator> seek)
+            throws RocksDBException {
+        try (RocksIterator rows = open.db().newIterator(open.of(table))) {
+            seek.accept(rows);
+            rows.status();
+            return rows.isValid() ? Optional.of(Keys.number(rows.key())) : Optional.empty();
+        }
+    }
+
     /** The bounds keep RocksDB from stepping over the tombstones of other keys. {@code start} must have a {@link #successor}. */
     private static Optional<Row> find(
             RocksTables open, Table table, byte[] start, byte[] from, Consumer<RocksIterator> seek)

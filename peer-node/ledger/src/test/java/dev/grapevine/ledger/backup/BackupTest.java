@@ -121,7 +121,7 @@ class BackupTest {
     }
 
     private CompletedBackup backUp(Optional<ChannelId> only, Progress progress) throws IOException {
-        return new PeerBackup(data, ledgers, backups, keep)
+        return new PeerBackup(data, ledgers, backups, keep, (name, conditions) -> {})
                 .ofRunning(only, channel -> Optional.of(ledger).filter(any -> channel.equals(CHANNEL)), progress);
     }
 
@@ -416,8 +416,8 @@ class BackupTest {
             }
         }
 
-        assertThatThrownBy(
-                        () -> new PeerBackup(data, ledgers, backups, keep).ofStopped(Optional.empty(), Progress.NONE))
+        assertThatThrownBy(() -> new PeerBackup(data, ledgers, backups, keep, (name, conditions) -> {})
+                        .ofStopped(Optional.empty(), Progress.NONE))
                 .hasMessageContaining("does not match its checksums. No backup was made");
 
         // Earlier versions copied the files unchecked.

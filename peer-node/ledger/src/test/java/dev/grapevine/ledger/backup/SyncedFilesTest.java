@@ -92,7 +92,7 @@ class SyncedFilesTest {
             ledgers.create(TestChain.CHANNEL, TestChain.genesis());
             ledgers.marks().set(TestChain.CHANNEL, Mark.PAUSED);
             Files.writeString(data.resolve("format"), "5\n");
-            PeerBackup backup = new PeerBackup(data, ledgers, backups, 1);
+            PeerBackup backup = new PeerBackup(data, ledgers, backups, 1, (name, conditions) -> {});
 
             assertThat(Syncs.during(
                             root.resolve("backups"),
@@ -164,7 +164,7 @@ class SyncedFilesTest {
         try (LedgerDirectory ledgers = LedgerDirectory.open(LedgerFile.rootIn(data), Meters.NONE)) {
             ledgers.create(TestChain.CHANNEL, TestChain.genesis());
             Files.writeString(data.resolve(PeerBackup.FORMAT), "5\n");
-            PeerBackup backup = new PeerBackup(data, ledgers, backups, 1);
+            PeerBackup backup = new PeerBackup(data, ledgers, backups, 1, (name, conditions) -> {});
             return new Restore(
                     backups, backup.ofStopped(Optional.empty(), Progress.NONE).manifest());
         }

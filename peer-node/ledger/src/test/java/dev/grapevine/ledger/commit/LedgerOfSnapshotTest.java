@@ -16,6 +16,7 @@ import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.Hex;
@@ -178,7 +179,8 @@ class LedgerOfSnapshotTest {
                     root.resolve("expected"),
                     RecordedChain.CHANNEL,
                     LastBlock.of(RECORDED.get(FIRST + 9).getHeader()),
-                    view);
+                    view,
+                    StateDatabase.LEVELDB);
         }
         append(FIRST + 10, RECORDED.size());
         assertThat(snapshots().submit(0).value()).isEqualTo(RECORDED.size() - 1);

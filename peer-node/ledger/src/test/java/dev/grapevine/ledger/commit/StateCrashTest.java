@@ -130,7 +130,8 @@ class StateCrashTest {
                                 found,
                                 RecordedChain.CHANNEL,
                                 LastBlock.of(RECORDED.get(height - 1).getHeader()),
-                                view))
+                                view,
+                                StateDatabase.LEVELDB))
                         .as("snapshot after %d blocks", height)
                         .isEqualTo(expected.after(height));
             }

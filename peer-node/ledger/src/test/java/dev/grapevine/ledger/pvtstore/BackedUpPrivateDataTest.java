@@ -96,7 +96,7 @@ class BackedUpPrivateDataTest {
 
     private static Manifest backUp(Path data, BackupDirectory backups) throws IOException {
         try (LedgerDirectory ledgers = LedgerDirectory.open(data.resolve("ledgers"), Meters.NONE)) {
-            return new PeerBackup(data, ledgers, backups, 1)
+            return new PeerBackup(data, ledgers, backups, 1, (name, conditions) -> {})
                     .ofStopped(Optional.empty(), Progress.NONE)
                     .manifest();
         }

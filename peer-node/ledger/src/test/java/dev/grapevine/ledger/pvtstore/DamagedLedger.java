@@ -87,7 +87,12 @@ record DamagedLedger(Path data) {
         ledger.backUp();
         try (PrivateDataChannel channel = new PrivateDataChannel(folder, 1000).skipping(100)) {
             try (StoreView view = channel.store.view()) {
-                SnapshotWriter.write(ledger.snapshot(), NAME, channel.chain.lastBlock(channel.height() - 1), view);
+                SnapshotWriter.write(
+                        ledger.snapshot(),
+                        NAME,
+                        channel.chain.lastBlock(channel.height() - 1),
+                        view,
+                        StateDatabase.LEVELDB);
             }
             write(channel, KEYS - 2, KEYS);
             channel.chain.sync();
@@ -139,7 +144,7 @@ record DamagedLedger(Path data) {
     /** Makes a backup that displaces the one before it. */
     Manifest backUp() throws IOException {
         try (LedgerDirectory ledgers = directory()) {
-            return new PeerBackup(data, ledgers, backups(), 1)
+            return new PeerBackup(data, ledgers, backups(), 1, (name, conditions) -> {})
                     .ofStopped(Optional.empty(), Progress.NONE)
                     .manifest();
         }

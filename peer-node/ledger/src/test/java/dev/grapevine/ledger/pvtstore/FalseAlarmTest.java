@@ -89,7 +89,7 @@ class FalseAlarmTest {
     @Test
     void damageInTheBackupDirectoryIsNotBlamedOnTheLedger() throws IOException {
         try (LedgerDirectory ledgers = ledger.directory()) {
-            PeerBackup backup = new PeerBackup(ledger.data(), ledgers, ledger.backups(), 1);
+            PeerBackup backup = new PeerBackup(ledger.data(), ledgers, ledger.backups(), 1, (name, conditions) -> {});
             ledger.open(open -> {
                 Callable<CompletedBackup> run =
                         () -> backup.ofRunning(Optional.empty(), any -> Optional.of(open), Progress.NONE);

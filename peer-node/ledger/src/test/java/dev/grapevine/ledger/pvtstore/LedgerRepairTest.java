@@ -455,7 +455,7 @@ class LedgerRepairTest {
             PrivateDataChannel.<Verdict<Kept>>await(
                     done -> open.privateData().orElseThrow().keepEndorsed(push, done));
             Files.write(file("log", -1), new byte[0]);
-            PeerBackup backup = new PeerBackup(ledger.data(), ledgers, ledger.backups(), 1);
+            PeerBackup backup = new PeerBackup(ledger.data(), ledgers, ledger.backups(), 1, (name, conditions) -> {});
 
             assertThatThrownBy(() -> backup.ofRunning(Optional.empty(), any -> Optional.of(open), Progress.NONE))
                     .hasMessageContaining("synced writes are lost");

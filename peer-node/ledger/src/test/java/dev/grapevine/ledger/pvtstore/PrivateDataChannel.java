@@ -373,7 +373,8 @@ final class PrivateDataChannel implements AutoCloseable {
     String snapshot(Path folder) throws IOException {
         ByteString hash = Sha256.of(ByteString.EMPTY);
         try (StoreView view = store.view()) {
-            return SnapshotWriter.write(folder, HandmadeChannel.NAME, new LastBlock(height() - 1, hash, hash), view);
+            return SnapshotWriter.write(
+                    folder, HandmadeChannel.NAME, new LastBlock(height() - 1, hash, hash), view, StateDatabase.LEVELDB);
         }
     }
 

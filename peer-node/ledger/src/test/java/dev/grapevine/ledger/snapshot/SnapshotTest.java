@@ -55,7 +55,8 @@ class SnapshotTest {
                 end,
                 config.channel(),
                 LastBlock.of(blocks.get(blocks.size() - 1).getHeader()),
-                store.view());
+                store.view(),
+                StateDatabase.LEVELDB);
         assertThat(Snapshot.open(end).metadata()).isEqualTo(snapshotOfTheGoPeer());
     }
 
@@ -76,7 +77,8 @@ class SnapshotTest {
                 copy,
                 config.channel(),
                 LastBlock.of(blocks.get(blocks.size() - 1).getHeader()),
-                store.view());
+                store.view(),
+                StateDatabase.LEVELDB);
 
         assertThat(Snapshot.open(copy).metadata())
                 .isEqualTo(Snapshot.open(folder).metadata());

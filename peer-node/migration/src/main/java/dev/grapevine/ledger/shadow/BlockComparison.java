@@ -2,13 +2,13 @@ package dev.grapevine.ledger.shadow;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerifier;
+import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.BlockValidator.Decision;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.blockstore.GoResults;
-import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.form.UndecidableException;
@@ -101,7 +101,7 @@ final class BlockComparison {
         try {
             own = validator.validate(examined);
         } catch (UndecidableException e) {
-            if (StoredBlock.isConfiguration(block)) {
+            if (TransactionHeader.isConfiguration(block)) {
                 found.add("Grapevine refuses a configuration that the Go peer has applied: " + e.getMessage());
             }
             return trust(block, go, String.valueOf(e.getMessage()));

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /**
@@ -50,18 +49,12 @@ public record Differences(Path directory) {
 
     /** Reads the first differences, of which a single block may have thousands. */
     public List<InBlock> first(int limit) throws IOException {
-        if (!FileLookup.exists(directory)) {
-            return List.of();
-        }
-        long[] numbers;
-        try (Stream<Path> files = Files.list(directory)) {
-            numbers = files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.matches("\\d{1,18}\\.txt"))
-                    .mapToLong(name -> Long.parseLong(name.replace(".txt", "")))
-                    .sorted()
-                    .limit(limit)
-                    .toArray();
-        }
+        long[] numbers = FileLookup.names(directory).stream()
+                .filter(name -> name.matches("\\d{1,18}\\.txt"))
+                .mapToLong(name -> Long.parseLong(name.replace(".txt", "")))
+                .sorted()
+                .limit(limit)
+                .toArray();
         List<InBlock> found = new ArrayList<>();
         int room = limit;
         for (int index = 0; index < numbers.length && room > 0; index++) {

@@ -44,15 +44,6 @@ public record GoPeerSurvey(Path folder, Path snapshots) {
      * Reads all blocks of the channels that the Go peer has completely joined.
      *
      * @param progress gets the channel and the number of each block
-     * @throws IOException if the channels cannot be listed
-     */
-    public List<ChannelSurvey> channels(ObjLongConsumer<ChannelId> progress) throws IOException {
-        return channels(progress, bytes -> {});
-    }
-
-    /**
-     * As {@link #channels(ObjLongConsumer)}, and estimates the effect of compression.
-     *
      * @param saved gets, for each block, how many bytes fewer it needs in Grapevine's ledger than in the Go peer's
      */
     public List<ChannelSurvey> channels(ObjLongConsumer<ChannelId> progress, LongConsumer saved) throws IOException {

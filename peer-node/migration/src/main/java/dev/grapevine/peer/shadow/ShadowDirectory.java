@@ -71,13 +71,8 @@ public record ShadowDirectory(Path path) {
     /** Creates the directory, and refuses one that has any other use, such as the Go peer's own. */
     void create() throws IOException {
         PrivateFiles.createFolder(path);
-        if (state().isEmpty()) {
-            try (Stream<Path> files = Files.list(path)) {
-                if (files.anyMatch(file -> !HARMLESS.contains(String.valueOf(file.getFileName())))) {
-                    throw new IOException(
-                            path + " is not empty, and is not the directory of a shadow; name a new directory");
-                }
-            }
+        if (state().isEmpty() && !HARMLESS.containsAll(FileLookup.names(path))) {
+            throw new IOException(path + " is not empty, and is not the directory of a shadow; name a new directory");
         }
     }
 

@@ -9,6 +9,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.RecordedNetwork;
@@ -66,7 +67,7 @@ class RecordedUpgradeTest {
             // The snapshot covers what commit hashes leave out: expiry, key metadata and the history of collections.
             try (StoreView state = ledger.currentState().view()) {
                 LastBlock last = LastBlock.of(later.get(later.size() - 1).getHeader());
-                assertThat(SnapshotWriter.write(directory.resolve("snapshot"), LAB, last, state))
+                assertThat(SnapshotWriter.write(directory.resolve("snapshot"), LAB, last, state, StateDatabase.LEVELDB))
                         .isEqualTo("d15e57786439b9997318e7d37a96a54c01df857cf1c7e5a164af2da0ac5d3ac8");
             }
         }

@@ -230,7 +230,7 @@ class TakeoverTest {
         Files.write(blockFile, file);
 
         assertThat(new GoPeerSurvey(folder, folder.resolve("snapshots"))
-                        .channels((channel, block) -> {})
+                        .channels((channel, block) -> {}, bytes -> {})
                         .get(0)
                         .failure())
                 .get()

@@ -260,7 +260,7 @@ class TrustedCodesTest {
         goState.finishLoading(new Savepoint(2, ByteString.EMPTY));
         Path snapshot = directory.resolve("snapshot");
         try (StoreView state = goState.view()) {
-            SnapshotWriter.write(snapshot, NAME, LastBlock.of(blocks.get(1).getHeader()), state);
+            SnapshotWriter.write(snapshot, NAME, LastBlock.of(blocks.get(1).getHeader()), state, StateDatabase.LEVELDB);
         }
         peer.ledgers.create(Snapshot.open(snapshot), VALIDATING);
         store(VALID, endorsed("new"));

@@ -5,10 +5,8 @@ import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.time.Alarm;
-import java.time.Duration;
+import dev.grapevine.proto.time.Backoff;
 import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +29,8 @@ final class Sweep {
     private boolean reading;
     private boolean atEnd;
     private boolean again;
-    private Duration pause;
+    private final Backoff pauses;
+    private int repeats;
 
     Sweep(
             PrivateDataContext context,
@@ -45,7 +44,7 @@ final class Sweep {
         this.wants = wants;
         this.onAdmitted = onAdmitted;
         this.next = new Alarm(context.scheduler());
-        this.pause = config.reconcileSleepInterval();
+        this.pauses = Backoff.doubling(config.reconcileSleepInterval(), config.deprioritizedDataReconcilerInterval());
     }
 
     /** Begins a sweep now, or when the running one is over. */
@@ -68,16 +67,16 @@ final class Sweep {
         } else if (config.reconciliationEnabled() && wants.hasRoomForLost()) {
             begin();
         } else if (config.reconciliationEnabled() && wants.hasOverflowed() && !next.isSet()) {
-            next.set(pause, this::begin);
-            pause = Collections.min(List.of(pause.multipliedBy(2), config.deprioritizedDataReconcilerInterval()));
+            repeats++;
+            next.set(pauses.after(repeats), this::begin);
         }
     }
 
     /** A peer has appeared that may have the sets which are not in memory. */
     void hurry() {
-        pause = config.reconcileSleepInterval();
+        repeats = 0;
         if (next.isSet()) {
-            next.setAtLatest(pause, this::begin);
+            next.setAtLatest(pauses.first(), this::begin);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.grapevine.services.deliver;
 
 import com.google.protobuf.Message;
-import dev.grapevine.ledger.blockstore.StoredBlock;
+import dev.grapevine.crypto.TransactionHeader;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.orderer.SeekInfo.SeekContentType;
@@ -15,7 +15,7 @@ record BlockView<R extends Message>(DeliverService.Responses<R> responses, SeekC
     @Override
     public R of(Block block) {
         return responses.block(
-                wanted == SeekContentType.HEADER_WITH_SIG && !StoredBlock.isConfiguration(block)
+                wanted == SeekContentType.HEADER_WITH_SIG && !TransactionHeader.isConfiguration(block)
                         ? block.toBuilder().clearData().build()
                         : block);
     }

@@ -1,8 +1,8 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.MessageLite;
+import dev.grapevine.comm.grpc.BoundedMarshaller;
 import dev.grapevine.comm.grpc.Reasons;
-import dev.grapevine.node.server.BoundedAnswers;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
@@ -73,7 +73,7 @@ record RemoteCalls(Connections connections, Supplier<Metadata> headers) {
         }
         ClientCall<Q, A> call = use.channel()
                 .newCall(
-                        BoundedAnswers.of(method),
+                        BoundedMarshaller.forResponses(method),
                         CallOptions.DEFAULT.withDeadline(deadline).withStreamTracerFactory(use.tracer()));
         call.start(
                 new ClientCall.Listener<>() {

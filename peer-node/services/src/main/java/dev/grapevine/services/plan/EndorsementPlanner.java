@@ -66,11 +66,6 @@ public final class EndorsementPlanner {
         return able.stream().map(Candidate::peer).toList();
     }
 
-    /** The combinations of peers whose endorsements suffice, the smallest first; refused if there is none, or the search takes too long. */
-    public Verdict<EndorsementPlan> plan() {
-        return planWithin(SearchBudget.ofRequest());
-    }
-
     /** Makes a plan for the gateway, which is not confined to the layouts, and needs none if the peers satisfy the policies. */
     public Verdict<EndorsementPlan> planWithPolicies() {
         SearchBudget budget = SearchBudget.ofRequest();
@@ -89,7 +84,7 @@ public final class EndorsementPlanner {
         return listed.map(plan -> new EndorsementPlan(plan.groups(), plan.layouts(), Optional.of(check)));
     }
 
-    /** Makes one of several plans of a request. */
+    /** Returns the combinations of peers whose endorsements suffice, the smallest first; refused if there is none, or the budget runs out. */
     public Verdict<EndorsementPlan> planWithin(SearchBudget request) {
         try {
             return search(able, request.forOneSearch())

@@ -76,7 +76,9 @@ class EndorsementPlannerTest {
     private Verdict<EndorsementDescriptor> plan(ChaincodeCall.Builder... calls) {
         ChaincodeInterest.Builder interest = ChaincodeInterest.newBuilder();
         List.of(calls).forEach(interest::addChaincodes);
-        return planner(interest.build()).then(EndorsementPlanner::plan).map(plan -> plan.describe(calls[0].getName()));
+        return planner(interest.build())
+                .then(planner -> planner.planWithin(SearchBudget.ofRequest()))
+                .map(plan -> plan.describe(calls[0].getName()));
     }
 
     private Verdict<EndorsementPlanner> planner(ChaincodeInterest interest) {

@@ -18,7 +18,6 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVReadHash;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWriteHash;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
 import org.hyperledger.fabric.protos.peer.MetaDataKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -53,17 +52,10 @@ public final class ChaincodeChanges {
     public ChaincodeChanges read(String key, @Nullable Height version) {
         KVRead.Builder read = KVRead.newBuilder().setKey(key);
         if (version != null) {
-            read.setVersion(version(version));
+            read.setVersion(version.toMessage());
         }
         keys.addReads(read);
         return this;
-    }
-
-    private static Version version(Height height) {
-        return Version.newBuilder()
-                .setBlockNum(height.block())
-                .setTxNum(height.transaction())
-                .build();
     }
 
     public ChaincodeChanges write(String key, ByteString value) {
@@ -102,7 +94,7 @@ public final class ChaincodeChanges {
     public ChaincodeChanges readPrivate(String collection, String key, @Nullable Height version) {
         KVReadHash.Builder read = KVReadHash.newBuilder().setKeyHash(hash(key));
         if (version != null) {
-            read.setVersion(version(version));
+            read.setVersion(version.toMessage());
         }
         hashes(collection).addHashedReads(read);
         return this;

@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.compose;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Timestamp;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.time.ClaimedTime;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -60,10 +60,8 @@ public final class DefinedChaincode {
         RANDOM.nextBytes(nonce);
         TransactionDraft draft = new TransactionDraft(
                 channel, invoked, client, ByteString.copyFrom(nonce), ChaincodeChanges.together(changes));
-        Instant now = Instant.now();
-        draft.channelHeader()
-                .setTimestamp(
-                        Timestamp.newBuilder().setSeconds(now.getEpochSecond()).setNanos(now.getNano()));
+
+        draft.channelHeader().setTimestamp(ClaimedTime.toMessage(Instant.now()));
         return draft.endorsedBy(endorsers);
     }
 }

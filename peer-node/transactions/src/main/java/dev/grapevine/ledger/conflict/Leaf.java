@@ -9,7 +9,6 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.QueryReads;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
 
 /** Consecutive results of a query in the form that is hashed, a serialised kvrwset.QueryReads. The results are read once. */
 final class Leaf implements Iterator<ByteString> {
@@ -55,12 +54,7 @@ final class Leaf implements Iterator<ByteString> {
         ByteString serialised = version == null
                 ? key
                 : key.concat(Fields.serialise(
-                        KVRead.VERSION_FIELD_NUMBER,
-                        Version.newBuilder()
-                                .setBlockNum(version.block())
-                                .setTxNum(version.transaction())
-                                .build()
-                                .toByteString()));
+                        KVRead.VERSION_FIELD_NUMBER, version.toMessage().toByteString()));
         return Fields.serialise(QueryReads.KV_READS_FIELD_NUMBER, serialised);
     }
 

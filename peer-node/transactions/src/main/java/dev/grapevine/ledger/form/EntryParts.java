@@ -51,6 +51,11 @@ public record EntryParts(FieldSpan payload, Fields header) {
     }
 
     public Instant time() {
+        return timeOf(header);
+    }
+
+    /** Returns the time of a channel header, which is the epoch if the header has none. */
+    static Instant timeOf(Fields header) {
         Fields time = header.messageOrEmpty(ChannelHeader.TIMESTAMP_FIELD_NUMBER);
         return ClaimedTime.of(Timestamp.newBuilder()
                 .setSeconds(time.number(Timestamp.SECONDS_FIELD_NUMBER))

@@ -1,14 +1,12 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Timestamp;
 import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.ClaimedTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -269,13 +267,7 @@ public final class TransactionParser {
         }
 
         Instant time() {
-            Fields time = channel.message(ChannelHeader.TIMESTAMP_FIELD_NUMBER);
-            return time == null
-                    ? Instant.EPOCH
-                    : ClaimedTime.of(Timestamp.newBuilder()
-                            .setSeconds(time.number(Timestamp.SECONDS_FIELD_NUMBER))
-                            .setNanos((int) time.number(Timestamp.NANOS_FIELD_NUMBER))
-                            .build());
+            return EntryParts.timeOf(channel);
         }
 
         /** Returns a sentence about the first fault of the headers, or null if they have none. */

@@ -33,7 +33,7 @@ final class CollectionRecord extends KeyRecord {
         HashedRWSet.Builder set = HashedRWSet.newBuilder();
         reads().forEach((key, version) -> {
             KVReadHash.Builder read = KVReadHash.newBuilder().setKeyHash(Sha256.of(key));
-            version.ifPresent(found -> read.setVersion(version(found)));
+            version.ifPresent(found -> read.setVersion(found.toMessage()));
             set.addHashedReads(read);
         });
         writes().forEach((key, write) -> set.addHashedWrites(KVWriteHash.newBuilder()

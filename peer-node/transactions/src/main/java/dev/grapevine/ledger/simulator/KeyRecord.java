@@ -11,7 +11,6 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
 import org.jspecify.annotations.Nullable;
 
 /** The accesses to the single keys of one space. Of several to one key the last counts. */
@@ -79,13 +78,6 @@ class KeyRecord {
         KVRead.Builder read = KVRead.newBuilder().setKeyBytes(key);
         return version == null
                 ? read.build()
-                : read.setVersion(version(version)).build();
-    }
-
-    static Version version(Height height) {
-        return Version.newBuilder()
-                .setBlockNum(height.block())
-                .setTxNum(height.transaction())
-                .build();
+                : read.setVersion(version.toMessage()).build();
     }
 }

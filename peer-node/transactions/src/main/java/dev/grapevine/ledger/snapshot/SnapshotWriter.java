@@ -29,11 +29,6 @@ public final class SnapshotWriter {
 
     private SnapshotWriter() {}
 
-    /** Writes the snapshot of a peer with LevelDB. */
-    public static String write(Path folder, ChannelId channel, LastBlock last, StoreView view) throws IOException {
-        return write(folder, channel, last, view, StateDatabase.LEVELDB);
-    }
-
     /**
      * Writes a snapshot. That of a peer with CouchDB has its values in normal form, and its hashes in another order.
      *

@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.state;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
 
 /**
  * The position of a transaction in the chain. It is also the version of each key that the transaction writes.
@@ -32,6 +34,12 @@ public record Height(long block, long transaction) implements Comparable<Height>
         byte[] bytes = new byte[MAX_SIZE];
         int end = write(transaction, bytes, write(block, bytes, 0));
         return ByteString.copyFrom(bytes, 0, end);
+    }
+
+    /** Returns the position as the version of a key in a read set. */
+    @Internal
+    public Version toMessage() {
+        return Version.newBuilder().setBlockNum(block).setTxNum(transaction).build();
     }
 
     private static int write(long number, byte[] target, int at) {

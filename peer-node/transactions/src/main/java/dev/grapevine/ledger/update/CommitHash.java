@@ -6,9 +6,9 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.DirectBytes;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.Varint;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.NavigableMap;
 
@@ -34,22 +34,10 @@ public final class CommitHash {
      */
     public static ByteString of(ByteString codes, Updates updates, ByteString previous) {
         return Sha256.ofWritten(digest -> {
-            DirectBytes.write(size(codes.size()).concat(codes), digest);
+            DirectBytes.write(Varint.of(codes.size()).concat(codes), digest);
             serialise(updates, digest);
             DirectBytes.write(previous, digest);
         });
-    }
-
-    private static ByteString size(int size) {
-        ByteString.Output output = ByteString.newOutput(5);
-        try {
-            CodedOutputStream coded = CodedOutputStream.newInstance(output);
-            coded.writeUInt32NoTag(size);
-            coded.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory cannot fail", e);
-        }
-        return output.toByteString();
     }
 
     /** A message of repeated writes. Chaincode and collection are named at their first key only; the configuration is left out. */

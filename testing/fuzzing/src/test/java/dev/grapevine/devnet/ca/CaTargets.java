@@ -27,6 +27,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -53,8 +54,12 @@ public final class CaTargets {
     PUT /affiliations/org1?force=true {"name":"org4"}
     DELETE /affiliations/org2?force=true""";
 
-    private final Layout layout =
-            Layout.of(Topology.of(List.of("Org1"), Map.of(), List.of()), Target.directory(), 7050, Exposure.LOOPBACK);
+    private final Layout layout = Layout.of(
+            Topology.of(List.of("Org1"), Map.of(), List.of()),
+            Target.directory(),
+            7050,
+            Exposure.LOOPBACK,
+            Optional.empty());
     private final Organisation organisation = layout.organisation("Org1");
     private final DataDirectory data = DataDirectory.open(layout.root());
     private final CertificateAuthority issuer;

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
@@ -43,7 +43,8 @@ final class PrivateWrites {
 
     /** Orders a block that needs no chaincode. */
     void orderFiller() {
-        order(client -> client.submit(FabricNetwork.CHANNEL, ByteString.copyFromUtf8("filler")));
+        order(connection ->
+                OrderingService.filler(connection, FabricNetwork.CHANNEL, ByteString.copyFromUtf8("filler")));
     }
 
     /** Has a peer's gateway endorse the next value, and returns when it is ordered. */
@@ -51,7 +52,7 @@ final class PrivateWrites {
         String key = "key" + keysByHeight.size();
         List<Envelope> endorsed = new ArrayList<>();
         peers.eventually(() -> endorsed.add(endorse(gateway, key)));
-        order(client -> client.submit(endorsed.get(0)));
+        order(connection -> endorsed.get(0));
         keysByHeight.put(peers.orderedHeight(), key);
     }
 
@@ -70,13 +71,13 @@ final class PrivateWrites {
     }
 
     /** Submits directly, because a gateway has a backoff of its own after an outage. */
-    private void order(Consumer<OrdererClient> submission) {
+    private void order(Function<Connection, Envelope> transaction) {
         OrderingService ordering = peers.network.ordering();
         long before = peers.orderedHeight();
         Await.success("a submission to the orderers", () -> {
             try (Connection connection = ordering.connect(ordering.entrance());
                     OrdererClient client = new OrdererClient(connection)) {
-                submission.accept(client);
+                client.submit(transaction.apply(connection));
                 client.finish();
             }
         });

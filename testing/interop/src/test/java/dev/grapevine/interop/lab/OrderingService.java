@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.node.Await;
+import dev.grapevine.proto.ChannelId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.hyperledger.fabric.protos.common.Envelope;
 
 /** The orderers that the lab's script runs, each by its name there. */
 public final class OrderingService {
@@ -148,6 +151,13 @@ public final class OrderingService {
         submit(FabricNetwork.CHANNEL, address, envelopes, bytes);
     }
 
+    /** Returns a transaction that is ordered and stored, but invalid, because no peer has endorsed it. */
+    public static Envelope filler(Connection client, String channel, ByteString data) {
+        DefinedChaincode undefined =
+                new DefinedChaincode(new ChannelId(channel), "undefined", client.identity(), List.of());
+        return undefined.transaction(undefined.changes().write("bytes", data));
+    }
+
     /** The same, for any channel. Waits until it takes them: it may have just begun, or may be slow to shake hands on a busy machine. */
     public void submit(String channel, String address, int envelopes, int bytes) {
         Await.until(Duration.ofSeconds(60), address + " takes envelopes", () -> {
@@ -156,7 +166,7 @@ public final class OrderingService {
                 byte[] data = new byte[bytes];
                 for (int i = 0; i < envelopes; i++) {
                     random.nextBytes(data);
-                    client.submit(channel, ByteString.copyFrom(data));
+                    client.submit(filler(connection, channel, ByteString.copyFrom(data)));
                 }
                 client.finish();
                 return true;

@@ -31,7 +31,7 @@ public final class SteadyLoad implements AutoCloseable {
                         network.ordering().connect(network.ordering().entrance());
                 OrdererClient client = new OrdererClient(connection)) {
             while (wanted.get()) {
-                client.submit(FabricNetwork.CHANNEL, DATA);
+                client.submit(OrderingService.filler(connection, FabricNetwork.CHANNEL, DATA));
                 submitted.incrementAndGet();
                 LockSupport.parkNanos(interval.toNanos());
             }

@@ -1,6 +1,6 @@
 package dev.grapevine.services.gateway.ordering;
 
-import dev.grapevine.node.server.BoundedAnswers;
+import dev.grapevine.comm.grpc.BoundedMarshaller;
 import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -20,7 +20,7 @@ final class BroadcastStream extends ClientCall.Listener<BroadcastResponse> {
     private static final int MAX_ANSWER_BYTES = 64 << 10;
 
     private static final MethodDescriptor<Envelope, BroadcastResponse> METHOD =
-            BoundedAnswers.of(AtomicBroadcastGrpc.getBroadcastMethod());
+            BoundedMarshaller.forResponses(AtomicBroadcastGrpc.getBroadcastMethod());
     private static final CallOptions OPTIONS =
             CallOptions.DEFAULT.withExecutor(Runnable::run).withMaxInboundMessageSize(MAX_ANSWER_BYTES);
 
