@@ -41,13 +41,13 @@ public final class CheckUpdateCommand implements Callable<Integer> {
 
     @Option(
             names = "--config-block",
-            paramLabel = "FILE",
+            paramLabel = "BLOCK",
             description =
                     "The channel's newest configuration block. With it no peer is called, so peers and chaincodes are not checked.")
     private @Nullable Path configBlock;
 
     @Option(
-            names = "--member",
+            names = "--certificate",
             paramLabel = "MSPID=FILE",
             description = "The certificate of a further administrator, client or node to check. May be repeated.")
     private List<String> members = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class CheckUpdateCommand implements Callable<Integer> {
     private static KnownMember member(String argument) {
         String[] parts = argument.split("=", 2);
         if (parts.length < 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
-            throw new WrongUsage("'" + argument + "' is not a valid --member; it must be like Org1MSP=cert.pem");
+            throw new WrongUsage("'" + argument + "' is not a valid --certificate; it must be like Org1MSP=cert.pem");
         }
         ByteString pem = Input.read(Path.of(parts[1]));
         if (Lifetime.ofPem(pem).isEmpty()) {

@@ -194,7 +194,8 @@ record Forecast(
                     "whether all Go peers and orderers are new enough for the capabilities, such as Fabric v3 for V3_0");
         }
         if (roster.members().stream().noneMatch(roster::isOrderer)) {
-            outlook.unchecked("the orderers' identities, because none has signed the block; name them with --member");
+            outlook.unchecked(
+                    "the orderers' identities, because none has signed the block; name them with --certificate");
         }
         outlook.unchecked("identities other than the " + roster.members().size()
                 + " known ones, such as clients and offline peers");

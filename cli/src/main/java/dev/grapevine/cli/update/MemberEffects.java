@@ -64,7 +64,7 @@ record MemberEffects(Roster roster, Outlook outlook) {
         }
         if (!was.covers(msp)
                 && roster.members().stream().noneMatch(member -> member.mspId().equals(id))) {
-            outlook.unchecked("any identity of " + id + ", whose MSP changes; name some with --member");
+            outlook.unchecked("any identity of " + id + ", whose MSP changes; name some with --certificate");
         }
     }
 

@@ -116,7 +116,7 @@ class CheckUpdateCommandTest {
     private void name(ChangingOrganisation organisation, IssuedCertificate member) throws IOException {
         Path file = Files.write(
                 folder.resolve(options.size() + ".pem"), member.pem().toByteArray());
-        options.add("--member=" + organisation.mspId() + "=" + file);
+        options.add("--certificate=" + organisation.mspId() + "=" + file);
     }
 
     private CommandRun check(ByteString update, String... more) throws IOException {
@@ -300,8 +300,8 @@ class CheckUpdateCommandTest {
             assertThat(run.exitCode()).isOne();
         }
         ByteString update = unsigned(ORG3.joins());
-        assertThat(check(update, "--member=cert.pem").exitCode()).isEqualTo(2);
-        assertThat(check(update, "--member=Org1MSP=" + folder.resolve("update.pb"))
+        assertThat(check(update, "--certificate=cert.pem").exitCode()).isEqualTo(2);
+        assertThat(check(update, "--certificate=Org1MSP=" + folder.resolve("update.pb"))
                         .err())
                 .contains("is not a certificate in PEM");
     }

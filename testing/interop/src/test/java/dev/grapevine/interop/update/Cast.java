@@ -54,7 +54,7 @@ final class Cast implements AutoCloseable {
         Files.write(
                 file,
                 SerializedIdentity.parseFrom(identity.serialized()).getIdBytes().toByteArray());
-        memberOptions.add("--member=" + identity.mspId() + "=" + file);
+        memberOptions.add("--certificate=" + identity.mspId() + "=" + file);
         Actor actor = new Actor(
                 identity,
                 connect(network.ordering().address("orderer"), identity, network.orderers()),
