@@ -197,7 +197,7 @@ final class BlockIntake {
             node.push(kept, claim.from().pkiId());
         }
         delivery.accept(block, claim.from().pkiId());
-        entrance.addGossiped(block);
+        entrance.addGossiped(block, claim.from().pkiId());
     }
 
     /**

@@ -154,7 +154,7 @@ final class FakePeer {
         }
 
         @Override
-        public boolean addGossiped(VerifiedBlock block) {
+        public boolean addGossiped(VerifiedBlock block, PkiId sender) {
             return true;
         }
 

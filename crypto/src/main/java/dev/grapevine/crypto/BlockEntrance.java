@@ -1,6 +1,7 @@
 package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.PkiId;
 import java.util.function.Consumer;
 
 /** Where gossip hands the blocks of one channel over: the beginning of their way to the ledger. On the loop only. */
@@ -15,7 +16,7 @@ public interface BlockEntrance {
     void verifyGossiped(long number, ByteString block, Runnable whenHeld, Consumer<BlockVerdict> done);
 
     /** Takes a verified block; false if the block is old, held already, or too far ahead of the chain. */
-    boolean addGossiped(VerifiedBlock block);
+    boolean addGossiped(VerifiedBlock block, PkiId sender);
 
     /** Number of the first block that is too far ahead of the chain to be taken now. */
     long gossipLimit();

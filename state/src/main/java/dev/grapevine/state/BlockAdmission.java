@@ -19,7 +19,7 @@ final class BlockAdmission {
     /** A gossiped block this far ahead of the chain is kept if there is much room: it is here, verified, and will be needed. */
     private static final int GOSSIP_REACH = 512;
 
-    private record Waiting(VerifiedBlock block, Runnable whenRoom) {}
+    private record Waiting(VerifiedBlock block, BlockArrival arrival, Runnable whenRoom) {}
 
     private final StateContext context;
     private final StateConfig config;
@@ -66,8 +66,8 @@ final class BlockAdmission {
      * {@value #GOSSIP_REACH} while three quarters of the buffer's bytes are free. Fabric always refuses the former, so that a peer which
      * falls behind a little fetches again what it is sent, and falls behind further.
      */
-    boolean gossiped(VerifiedBlock block) {
-        return pushWithin(gossipReach(), block);
+    boolean gossiped(VerifiedBlock block, BlockArrival arrival) {
+        return pushWithin(gossipReach(), block, arrival);
     }
 
     private int gossipReach() {
@@ -80,11 +80,11 @@ final class BlockAdmission {
         return buffer.next() + gossipReach();
     }
 
-    private boolean pushWithin(int reach, VerifiedBlock block) {
+    private boolean pushWithin(int reach, VerifiedBlock block, BlockArrival arrival) {
         if (Long.compareUnsigned(block.number() - buffer.next(), reach) >= 0) {
             return refuse(buffer.judge(block.number()) == PayloadBuffer.Push.OLD ? "old" : "too_far_ahead");
         }
-        return push(block);
+        return push(block, arrival);
     }
 
     /**
@@ -92,13 +92,13 @@ final class BlockAdmission {
      *
      * @param whenRoom run once when the next one may come: at once, or when the buffer has emptied. Never run after a halt
      */
-    void delivered(VerifiedBlock block, Runnable whenRoom) {
+    void delivered(VerifiedBlock block, BlockArrival arrival, Runnable whenRoom) {
         if (config.nonBlockingCommitMode()) {
-            pushWithin(config.blockBufferSize(), block);
+            pushWithin(config.blockBufferSize(), block, arrival);
             whenRoom.run();
             return;
         }
-        Waiting candidate = new Waiting(block, whenRoom);
+        Waiting candidate = new Waiting(block, arrival, whenRoom);
         if (!admit(candidate) && !halt.isHalted()) {
             waiting.add(candidate);
             if (waiting.size() > MAX_WAITING) {
@@ -120,7 +120,7 @@ final class BlockAdmission {
         for (Waiting next : List.copyOf(waiting)) {
             if (fits(next.block()) && waiting.remove(next)) {
                 heldBack.add(next.whenRoom());
-                context.scheduler().attempt(() -> push(next.block()));
+                context.scheduler().attempt(() -> push(next.block(), next.arrival()));
             }
         }
         releaseStreams();
@@ -139,7 +139,7 @@ final class BlockAdmission {
         if (!fits(candidate.block())) {
             return false;
         }
-        push(candidate.block());
+        push(candidate.block(), candidate.arrival());
         if (!halt.isHalted()) {
             heldBack.add(candidate.whenRoom());
             releaseStreams();
@@ -162,7 +162,7 @@ final class BlockAdmission {
     }
 
     /** Takes a block that has a place in the buffer. */
-    boolean push(VerifiedBlock block) {
+    boolean push(VerifiedBlock block, BlockArrival arrival) {
         if (halt.isHalted()) {
             return refuse("halted");
         }
@@ -170,6 +170,7 @@ final class BlockAdmission {
         if (outcome != PayloadBuffer.Push.ADDED) {
             return refuse(outcome.name().toLowerCase(Locale.ROOT));
         }
+        pipeline.arrived(block.number(), arrival);
         context.scheduler().attempt(pipeline::advance);
         size.set(buffer.size());
         if (buffer.size() > 0 && buffer.peek() == null) {

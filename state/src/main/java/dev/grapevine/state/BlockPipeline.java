@@ -5,6 +5,7 @@ import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.large.HeapNeed;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The way of a block from any {@link BlockSource} to the ledger of one channel. On the loop only.
@@ -49,6 +52,8 @@ public final class BlockPipeline implements BlockEntrance {
     private final CommitPipeline commits;
     private final List<BiConsumer<BlockSource, VerifiedBlock>> onVerified = new ArrayList<>();
     private final List<Runnable> onHalt = new ArrayList<>();
+    private Function<PkiId, String> peerName = PkiId::toString;
+    private Supplier<String> ordererName = () -> "";
     private long programBytes;
 
     /**
@@ -128,13 +133,13 @@ public final class BlockPipeline implements BlockEntrance {
 
     /** Stage 3 for gossip, which is turned away when it is far ahead of the chain. */
     @Override
-    public boolean addGossiped(VerifiedBlock block) {
-        return admission.gossiped(announce(BlockSource.GOSSIP, block));
+    public boolean addGossiped(VerifiedBlock block, PkiId sender) {
+        return admission.gossiped(block, announce(BlockSource.GOSSIP, peerName.apply(sender), block));
     }
 
     /** Stage 3 for state transfer, which has asked only for blocks that have room. */
-    void addTransferred(VerifiedBlock block) {
-        admission.push(announce(BlockSource.STATE_TRANSFER, block));
+    void addTransferred(VerifiedBlock block, PkiId sender) {
+        admission.push(block, announce(BlockSource.STATE_TRANSFER, peerName.apply(sender), block));
     }
 
     /**
@@ -144,12 +149,12 @@ public final class BlockPipeline implements BlockEntrance {
      */
     public void addDelivered(VerifiedBlock block, Runnable whenRoom) {
         lane.brought(block.number(), context.scheduler().nanoTime());
-        admission.delivered(announce(BlockSource.ORDERING_SERVICE, block), whenRoom);
+        admission.delivered(block, announce(BlockSource.ORDERING_SERVICE, ordererName.get(), block), whenRoom);
     }
 
     /** Stage 3 for the embedding program, which is treated like gossip. */
     public void addFromProgram(VerifiedBlock block) {
-        admission.gossiped(announce(BlockSource.PROGRAM, block));
+        admission.gossiped(block, announce(BlockSource.PROGRAM, "", block));
     }
 
     /** Stages 1 and 3 for the embedding program. {@code done} is told the block's number, or why the block was not taken. */
@@ -217,9 +222,9 @@ public final class BlockPipeline implements BlockEntrance {
                                 + "; add it again later");
     }
 
-    private VerifiedBlock announce(BlockSource source, VerifiedBlock block) {
+    private BlockArrival announce(BlockSource source, String sender, VerifiedBlock block) {
         onVerified.forEach(listener -> context.scheduler().attempt(() -> listener.accept(source, block)));
-        return block;
+        return new BlockArrival(source, sender, context.scheduler().nanoTime());
     }
 
     /** Moves on every block that can move, whatever has kept it until now. */
@@ -260,6 +265,12 @@ public final class BlockPipeline implements BlockEntrance {
     /** Sets who knows whether a block of the orderer's stream is arriving or being verified. */
     public void watchStream(BooleanSupplier isArriving) {
         lane.watch(isArriving);
+    }
+
+    /** Sets who knows the addresses of the peers, and of the orderer whose stream is open. */
+    public void nameSenders(Function<PkiId, String> peers, Supplier<String> orderer) {
+        peerName = peers;
+        ordererName = orderer;
     }
 
     /** Why the channel commits nothing more; empty while it commits. */

@@ -16,7 +16,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +41,7 @@ final class CommitPipeline {
     private static final Backoff RETRIES = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final Duration HANGING = Duration.ofSeconds(30);
 
-    private record Given(VerifiedBlock block, long since) {}
+    private record Given(VerifiedBlock block, BlockArrival arrival, long since) {}
 
     private final StateContext context;
     private final Ledger ledger;
@@ -49,6 +52,7 @@ final class CommitPipeline {
     private final Meters.Histogram duration;
     private final List<Consumer<VerifiedBlock>> listeners = new ArrayList<>();
     private final Deque<Given> inFlight = new ArrayDeque<>();
+    private final Map<Long, BlockArrival> arrivals = new HashMap<>();
     private final Alarm again;
     private final List<Runnable> onLost = new ArrayList<>();
     private final List<Runnable> onProgress = new ArrayList<>();
@@ -100,6 +104,11 @@ final class CommitPipeline {
     /** Adds a listener that is told when blocks have left the buffer or become durable. */
     void onProgress(Runnable listener) {
         onProgress.add(listener);
+    }
+
+    /** Notes how a block of the buffer has arrived. A later copy replaces one that had to be given up. */
+    void arrived(long number, BlockArrival arrival) {
+        arrivals.put(number, arrival);
     }
 
     /** Moves on as far as possible. Call it after anything was added to the buffer; at other times it does no harm. */
@@ -195,20 +204,22 @@ final class CommitPipeline {
     }
 
     private void append(VerifiedBlock block) {
-        Given given = new Given(block, context.scheduler().nanoTime());
+        BlockArrival arrival = Objects.requireNonNull(arrivals.remove(block.number()));
+        Given given = new Given(block, arrival, context.scheduler().nanoTime());
         buffer.pop();
         inFlight.add(given);
         tip = block.headerHash();
         bytesInFlight += block.bytes().size();
         context.waiting().take(block.bytes().size());
-        give(block);
+        give(given);
     }
 
-    private void give(VerifiedBlock block) {
+    private void give(Given given) {
+        VerifiedBlock block = given.block();
         unanswered++;
         Call.<Boolean>make(
                 context.scheduler()::execute,
-                answer -> ledger.append(block, failure -> answer.accept(true, failure)),
+                answer -> ledger.append(block, given.arrival(), failure -> answer.accept(true, failure)),
                 (done, failure) -> answered(block, failure));
     }
 
@@ -265,7 +276,7 @@ final class CommitPipeline {
         settle();
         if (!halt.isHalted()) {
             mustRetry = false;
-            List.copyOf(inFlight).forEach(given -> give(given.block()));
+            List.copyOf(inFlight).forEach(this::give);
             settle();
         }
     }

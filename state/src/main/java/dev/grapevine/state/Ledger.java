@@ -51,6 +51,11 @@ public interface Ledger {
      */
     void append(VerifiedBlock block, Consumer<@Nullable Throwable> done);
 
+    /** Appends the next block in the same way. A ledger that logs its blocks adds where this one came from. */
+    default void append(VerifiedBlock block, BlockArrival arrival, Consumer<@Nullable Throwable> done) {
+        append(block, done);
+    }
+
     /**
      * Reads blocks as they are served to others, from {@code first} on, at most up to and including {@code last}, what is
      * stored and fits {@code maxBytes} (always at least one if it is stored).

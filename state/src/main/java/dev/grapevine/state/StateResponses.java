@@ -174,7 +174,7 @@ final class StateResponses {
                 if (!attached.isEmpty()) {
                     context.scheduler().attempt(() -> attachments.received(source.peer(), verified.block(), attached));
                 }
-                blocks.addTransferred(verified.block());
+                blocks.addTransferred(verified.block(), source.peer());
             } else if (verdict instanceof BlockVerdict.Refused refused) {
                 refused(refused);
             }

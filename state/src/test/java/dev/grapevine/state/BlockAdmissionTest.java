@@ -21,9 +21,12 @@ class BlockAdmissionTest {
         Peer peer = longer.peer("peer", 10);
 
         assertThat(peer.pipeline.gossipLimit()).isEqualTo(522);
-        assertThat(peer.pipeline.addGossiped(longer.chain.block(9))).isFalse();
-        assertThat(peer.pipeline.addGossiped(longer.chain.block(522))).isFalse();
-        assertThat(peer.pipeline.addGossiped(longer.chain.block(521))).isTrue();
+        assertThat(peer.pipeline.addGossiped(longer.chain.block(9), Peer.SENDER))
+                .isFalse();
+        assertThat(peer.pipeline.addGossiped(longer.chain.block(522), Peer.SENDER))
+                .isFalse();
+        assertThat(peer.pipeline.addGossiped(longer.chain.block(521), Peer.SENDER))
+                .isTrue();
 
         assertThat(peer.numbers.value("gossip_state_blocks_refused", "old")).isEqualTo(1);
         assertThat(peer.numbers.value("gossip_state_blocks_refused", "too_far_ahead"))
@@ -101,6 +104,7 @@ class BlockAdmissionTest {
         Peer peer = network.peer("peer", 1);
         peer.pipeline.stop();
 
-        assertThat(peer.pipeline.addGossiped(network.chain.block(1))).isFalse();
+        assertThat(peer.pipeline.addGossiped(network.chain.block(1), Peer.SENDER))
+                .isFalse();
     }
 }

@@ -15,6 +15,7 @@ import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -35,6 +36,24 @@ class CommitPipelineTest {
 
     private void settle() {
         network.time.runFor(Duration.ofMillis(200));
+    }
+
+    @Test
+    void theLedgerLearnsTheArrivalOfTheCopyThatItGets() {
+        Peer ahead = network.peer("ahead", 2);
+        List<BlockArrival> arrivals = new ArrayList<>();
+        peer.ledger.onArrival(arrivals::add);
+        peer.pipeline.nameSenders(sender -> sender.equals(ahead.id) ? "ahead" : "pusher", () -> "orderer");
+
+        peer.gossip(2);
+        deliver(2, 3);
+        ahead.announce();
+        network.time.runFor(Duration.ofSeconds(5));
+
+        assertThat(arrivals)
+                .extracting(arrival -> arrival.source() + " " + arrival.sender())
+                .containsExactly("STATE_TRANSFER ahead", "GOSSIP pusher", "ORDERING_SERVICE orderer");
+        assertThat(arrivals.get(1).nanoTime()).isLessThan(arrivals.get(0).nanoTime());
     }
 
     @Test

@@ -29,7 +29,7 @@ class GapRepairTest {
     }
 
     private void appear(long number) {
-        ahead.node.execute(() -> ahead.pipeline.addGossiped(network.chain.block(number)));
+        ahead.node.execute(() -> ahead.pipeline.addGossiped(network.chain.block(number), Peer.SENDER));
     }
 
     private void repairOneGap(long number) {
@@ -69,10 +69,10 @@ class GapRepairTest {
         for (long each = 901; each < 1000; each++) {
             long number = each;
             Duration born = Duration.ofMillis(10 * (number - 900));
-            ahead.node.schedule(born, () -> ahead.pipeline.addGossiped(network.chain.block(number)));
+            ahead.node.schedule(born, () -> ahead.pipeline.addGossiped(network.chain.block(number), Peer.SENDER));
             behind.node.schedule(
                     born.plus(network.delay).plusMillis(number * 7 % 16),
-                    () -> behind.pipeline.addGossiped(network.chain.block(number)));
+                    () -> behind.pipeline.addGossiped(network.chain.block(number), Peer.SENDER));
         }
 
         assertThat(network.allReach(1000, Duration.ofSeconds(2))).isTrue();

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A peer of the test network: the production state over a ledger in memory, honest unless told otherwise. */
 final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
+    static final PkiId SENDER = ModelledCrypto.identity(Chain.ORG, "sender").pkiId();
+
     final VirtualTime.Node node;
     final PkiId id;
     final ModelledCrypto trust = Chain.trust();
@@ -125,7 +127,7 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
     }
 
     void gossip(long number) {
-        node.execute(() -> pipeline.addGossiped(network.chain.block(number, trust.inForce(Chain.CHANNEL))));
+        node.execute(() -> pipeline.addGossiped(network.chain.block(number, trust.inForce(Chain.CHANNEL)), SENDER));
     }
 
     @Override

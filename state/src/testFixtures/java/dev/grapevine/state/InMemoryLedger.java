@@ -25,6 +25,7 @@ public final class InMemoryLedger implements Ledger {
     private final List<ByteString> blocks = new ArrayList<>();
     private List<Append> waiting = new ArrayList<>();
     private ByteString lastHash;
+    private Consumer<BlockArrival> onArrival = arrival -> {};
     private boolean syncing;
     private int outOfOrder;
     private @Nullable Throwable failure;
@@ -75,6 +76,17 @@ public final class InMemoryLedger implements Ledger {
         if (!syncing) {
             sync();
         }
+    }
+
+    @Override
+    public void append(VerifiedBlock block, BlockArrival arrival, Consumer<@Nullable Throwable> done) {
+        onArrival.accept(arrival);
+        append(block, done);
+    }
+
+    /** Sets who is told how each appended block has arrived. */
+    public void onArrival(Consumer<BlockArrival> listener) {
+        onArrival = listener;
     }
 
     /** Makes every append from now on fail, as a full disk would; null: none any more. */

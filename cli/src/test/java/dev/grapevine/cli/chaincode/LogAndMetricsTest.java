@@ -73,8 +73,9 @@ class LogAndMetricsTest {
                 .anyMatch(line -> line.matches("Committed a chaincode definition: channel=lab name=cc block=\\d+"))
                 .anyMatch(line -> line.matches(
                         "Proposal answered: channel=lab txId=[0-9a-f]{64} chaincode=cc result=200 micros=\\d+"))
-                .anyMatch(line ->
-                        line.matches("Block committed: channel=lab block=1 transactions=1 invalid=0 micros=\\d+"))
+                .anyMatch(
+                        line -> line.matches("Block committed: channel=lab block=1 transactions=1 invalid=0 micros=\\d+"
+                                + " way=orderer sender=\\S+:\\d+ waitedMicros=\\d+"))
                 .noneMatch(line -> line.contains("confidential") || line.startsWith("Refused a caller"));
     }
 

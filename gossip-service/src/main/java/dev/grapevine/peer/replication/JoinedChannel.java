@@ -135,6 +135,12 @@ public final class JoinedChannel {
         gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
 
         deliver.reach().onChange(control::review);
+        blocks.nameSenders(
+                sender -> peer.membership()
+                        .lookup(sender)
+                        .map(NetworkMember::preferredEndpoint)
+                        .orElseGet(sender::toString),
+                () -> control.orderer().orElse(""));
         blocks.onVerified((source, block) -> control.verified(source, block, left));
         blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
         blocks.onCommit(block -> deliver.check().exists(block.number()));

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.commit;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.blockstore.Tip;
+import dev.grapevine.state.BlockArrival;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -10,11 +11,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A block on its way to the disk.
  *
+ * @param arrival null if the block has not come through the channel's pipeline
  * @param examined the part of its validation that needs no state; null if nobody has begun with it
  * @param done told when the block is durable
  */
 record Append(
-        VerifiedBlock block, @Nullable CompletableFuture<ExaminedBlock> examined, Consumer<@Nullable Throwable> done) {
+        VerifiedBlock block,
+        @Nullable BlockArrival arrival,
+        @Nullable CompletableFuture<ExaminedBlock> examined,
+        Consumer<@Nullable Throwable> done) {
     int size() {
         return block.bytes().size();
     }

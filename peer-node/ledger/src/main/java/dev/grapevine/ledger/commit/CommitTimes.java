@@ -7,9 +7,13 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_STATEDB_COMMIT_TI
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_COMMIT_BLOCK_DURATION;
 
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.state.BlockArrival;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,11 +34,12 @@ final class CommitTimes {
     private final String channel;
     private final List<Written> group = new ArrayList<>();
 
+    private long blockStart;
     private long phaseStart;
     private double validating;
 
-    /** The seconds that a block's validation and its batch took. */
-    private record Written(long number, double validation, double batch) {}
+    /** The seconds that a block's validation and its batch took, and the time at which they began. */
+    private record Written(long number, @Nullable BlockArrival arrival, long began, double validation, double batch) {}
 
     CommitTimes(String channel, Meters meters) {
         this.processing = LEDGER_BLOCK_PROCESSING_TIME.in(meters, channel);
@@ -49,6 +54,7 @@ final class CommitTimes {
         group.clear();
         validating = 0;
         phaseStart = System.nanoTime();
+        blockStart = phaseStart;
     }
 
     void validated() {
@@ -56,8 +62,9 @@ final class CommitTimes {
         processing.observe(validating);
     }
 
-    void written(long number) {
-        group.add(new Written(number, validating, endPhase()));
+    void written(long number, @Nullable BlockArrival arrival) {
+        group.add(new Written(number, arrival, blockStart, validating, endPhase()));
+        blockStart = phaseStart;
         validating = 0;
     }
 
@@ -72,13 +79,29 @@ final class CommitTimes {
             whole.observe(seconds);
             if (LOG.isDebugEnabled()) {
                 LOG.debug(
-                        "Block committed: channel={} block={} {} micros={}",
+                        "Block committed: channel={} block={} {} micros={}{}",
                         channel,
                         each.number(),
                         outcome.apply(each.number()),
-                        Math.round(seconds * 1e6));
+                        Math.round(seconds * 1e6),
+                        origin(each));
             }
         }
+    }
+
+    private static String origin(Written block) {
+        BlockArrival arrival = block.arrival();
+        if (arrival == null) {
+            return "";
+        }
+        String way = switch (arrival.source()) {
+            case ORDERING_SERVICE -> "orderer";
+            case GOSSIP -> "gossip";
+            case STATE_TRANSFER -> "state-transfer";
+            case PROGRAM -> "application";
+        };
+        return " way=" + way + (arrival.sender().isEmpty() ? "" : " sender=" + Printable.of(arrival.sender()))
+                + " waitedMicros=" + TimeUnit.NANOSECONDS.toMicros(block.began() - arrival.nanoTime());
     }
 
     private double endPhase() {

@@ -334,7 +334,7 @@ final class Committer implements AutoCloseable {
             times.validated();
             step = CommitStep.WRITING;
         });
-        times.written(block.number());
+        times.written(block.number(), append.arrival());
         bytes.add(block.bytes().size());
         written = new Tip(block.number() + 1, block.headerHash());
     }

@@ -38,6 +38,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.BlockArrival;
 import dev.grapevine.state.Ledger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -185,9 +186,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
 
     @Override
     public void append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {
+        append(block, null, done);
+    }
+
+    @Override
+    public void append(VerifiedBlock block, @Nullable BlockArrival arrival, Consumer<@Nullable Throwable> done) {
         if (closed.get()) {
             loop.execute(() -> done.accept(new IllegalStateException(obstacle().orElseThrow())));
-        } else if (!committer.offer(new Append(block, validation.examine(block.block()), done))) {
+        } else if (!committer.offer(new Append(block, arrival, validation.examine(block.block()), done))) {
             loop.execute(() -> done.accept(new IllegalStateException("more than " + Committer.MAX_QUEUED
                     + " blocks of channel " + channel + " are waiting for the disk")));
         }
