@@ -1,6 +1,7 @@
 package dev.grapevine.cli.chaincode;
 
 import dev.grapevine.chaincode.deploy.CollectionsFile;
+import dev.grapevine.chaincode.deploy.Deployment;
 import dev.grapevine.chaincode.deploy.PolicyText;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
@@ -12,8 +13,6 @@ import picocli.CommandLine.Option;
 
 /** The definition of a chaincode, on which all organisations agree. An option that is left out keeps its value. */
 final class DefinitionOptions {
-    static final String FIRST_VERSION = "1.0";
-
     @Option(
             names = {"-n", "--chaincode", "--name"},
             required = true,
@@ -24,7 +23,7 @@ final class DefinitionOptions {
     @Option(
             names = {"-v", "--chaincode-version"},
             paramLabel = "VERSION",
-            description = "The version; " + FIRST_VERSION + " in the first deployment.")
+            description = "The version; " + Deployment.FIRST_VERSION + " in the first deployment.")
     private @Nullable String version;
 
     @Option(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.deploy.Deployment;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
@@ -85,11 +86,15 @@ final class DeployCommand implements Runnable {
         start.check(spec.commandLine().getParseResult().originalArgs());
         node.tell(connection -> {
             LifecycleClient lifecycle = new LifecycleClient(connection, channel.name());
-            Deployment deployment = new Deployment(lifecycle, definition);
-            changes.addAll(deployment.changes());
+            Deployment deployment = new Deployment(
+                    lifecycle,
+                    definition.name(),
+                    definition.isEmpty() ? Optional.empty() : Optional.of(definition::applyTo));
+            DeploymentReview review = new DeploymentReview(lifecycle, deployment);
+            changes.addAll(review.changes());
             Packed packed = pack(lifecycle, deployment);
             save(packed);
-            deployment.warnings(packed.id()).forEach(this::warn);
+            review.warnings(packed.id()).forEach(this::warn);
             Optional<LocalChaincode> local = startUnlessRunning(packed, deployment, connection.mspId());
             try {
                 List<String> missing = deploy(lifecycle, deployment, packed);
@@ -188,7 +193,9 @@ final class DeployCommand implements Runnable {
         if (deployment.approve(packed.id())) {
             done.add("approved");
         }
-        List<String> missing = deployment.isInForce() ? List.of() : deployment.commit();
+        List<String> missing = deployment.isInForce()
+                ? List.of()
+                : deployment.commit(new DeploymentReview(lifecycle, deployment)::suffice);
         if (!deployment.isInForce() && missing.isEmpty()) {
             done.add("committed");
         }

@@ -2,7 +2,9 @@ package dev.grapevine.devnet.nodes;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import dev.grapevine.chaincode.deploy.ClientRequests;
+import dev.grapevine.chaincode.deploy.LifecycleFunctions;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.network.MemberFiles;
@@ -13,6 +15,7 @@ import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.gateway.PreparedTransaction;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,17 +24,20 @@ import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
-import org.hyperledger.fabric.protos.peer.lifecycle.InstallChaincodeArgs;
 
 /** Calls {@code _lifecycle} and contracts as the administrator of one organisation, within this process. */
-final class Administrator {
+final class Administrator implements LifecycleFunctions {
     private static final int OK = 200;
 
+    private final Nodes nodes;
+    private final ChannelId channel;
     private final DevPeer peer;
     private final ClientRequests requests;
 
-    Administrator(DevPeer peer) throws IOException {
+    Administrator(Nodes nodes, ChannelId channel, DevPeer peer) throws IOException {
         MemberFiles admin = peer.organisation().user(Organisation.ADMIN);
+        this.nodes = nodes;
+        this.channel = channel;
         this.peer = peer;
         this.requests = new ClientRequests(
                 Outcomes.accepted(
@@ -40,41 +46,58 @@ final class Administrator {
                 ByteString.EMPTY);
     }
 
-    DevPeer peer() {
-        return peer;
+    @Override
+    public String channel() {
+        return channel.name();
     }
 
-    /** Returns the result of a query, or nothing if the peer does not have the requested item. */
-    Optional<ByteString> query(String channel, String function, MessageLite arguments) throws IOException {
-        Response response = send(peer, propose(channel, function, arguments), Purpose.EVALUATION)
-                .getResponse();
-        return response.getStatus() == OK ? Optional.of(response.getPayload()) : Optional.empty();
+    @Override
+    public String mspId() {
+        return peer.organisation().mspId().name();
     }
 
-    void install(ByteString packageFile) throws IOException {
-        endorse(
-                peer,
-                propose(
-                        "",
-                        "InstallChaincode",
-                        InstallChaincodeArgs.newBuilder()
-                                .setChaincodeInstallPackage(packageFile)
-                                .build()));
+    @Override
+    public <T> T ask(String inChannel, String function, MessageLite arguments, Parser<T> result) {
+        try {
+            return result.parseFrom(endorse(peer, propose(inChannel, function, arguments))
+                    .getResponse()
+                    .getPayload());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Returns a signed transaction with the endorsements of the given peers. */
-    Envelope transaction(ChannelId channel, String function, MessageLite arguments, List<DevPeer> endorsers)
-            throws IOException {
-        return transaction(propose(channel.name(), function, arguments), endorsers);
+    @Override
+    public <T> Optional<T> ifAnswered(String function, MessageLite arguments, Parser<T> result) {
+        try {
+            Response response = send(peer, propose(channel(), function, arguments), Purpose.EVALUATION)
+                    .getResponse();
+            return response.getStatus() == OK ? Optional.of(result.parseFrom(response.getPayload())) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Returns such a transaction of a contract. */
-    Envelope call(ChannelId channel, String contract, ChaincodeInput input, List<DevPeer> endorsers)
-            throws IOException {
-        return transaction(propose(channel, contract, input), endorsers);
+    /** All peers of the organisations endorse. An approval is private data, which each of them then has at once. */
+    @Override
+    public void submit(String function, MessageLite arguments, List<String> organisations) {
+        List<DevPeer> endorsers = nodes.members(channel).stream()
+                .filter(each -> organisations.isEmpty()
+                        || organisations.contains(each.organisation().mspId().name()))
+                .toList();
+        try {
+            nodes.commit(channel, transaction(propose(channel(), function, arguments), endorsers));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    UnpackedProposal propose(ChannelId channel, String contract, ChaincodeInput input) {
+    /** Returns a signed transaction of a contract with the endorsements of the given peers. */
+    Envelope call(String contract, ChaincodeInput input, List<DevPeer> endorsers) throws IOException {
+        return transaction(propose(contract, input), endorsers);
+    }
+
+    UnpackedProposal propose(String contract, ChaincodeInput input) {
         return UnpackedProposal.unpack(requests.sign(requests.proposal(channel.name(), contract, input, Map.of())));
     }
 
@@ -90,9 +113,9 @@ final class Administrator {
                 .build();
     }
 
-    private UnpackedProposal propose(String channel, String function, MessageLite arguments) {
+    private UnpackedProposal propose(String inChannel, String function, MessageLite arguments) {
         return UnpackedProposal.unpack(requests.sign(
-                requests.proposal(channel, DefinitionKeys.LIFECYCLE, function, arguments.toByteString())));
+                requests.proposal(inChannel, DefinitionKeys.LIFECYCLE, function, arguments.toByteString())));
     }
 
     private static ProposalResponse endorse(DevPeer endorser, UnpackedProposal proposal) throws IOException {

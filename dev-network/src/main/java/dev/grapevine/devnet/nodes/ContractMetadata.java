@@ -25,7 +25,7 @@ public record ContractMetadata(Nodes nodes, List<RunningContract> contracts) {
 
     public Response read(ChannelId channel, String chaincode) throws IOException {
         DevPeer peer = nodes.members(channel).get(0);
-        UnpackedProposal proposal = new Administrator(peer).propose(channel, chaincode, REQUEST);
+        UnpackedProposal proposal = new Administrator(nodes, channel, peer).propose(chaincode, REQUEST);
         Optional<RunningContract> own = contracts.stream()
                 .filter(contract -> contract.spec().name().equals(chaincode))
                 .findFirst();

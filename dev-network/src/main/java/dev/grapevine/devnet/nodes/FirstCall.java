@@ -34,7 +34,7 @@ record FirstCall(Nodes nodes, ChannelId channel, ContractSpec contract, Path sta
         List<DevPeer> members = nodes.members(channel);
         try {
             nodes.commit(
-                    channel, List.of(new Administrator(members.get(0)).call(channel, contract.name(), input, members)));
+                    channel, new Administrator(nodes, channel, members.get(0)).call(contract.name(), input, members));
         } catch (InterruptedIOException stopped) {
             throw stopped;
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.grapevine.devnet.nodes;
 
+import dev.grapevine.chaincode.deploy.Deployment;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.devnet.contract.ContractSpec;
@@ -18,10 +19,14 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -131,9 +136,45 @@ public final class Nodes implements Closeable {
     /** Brings a definition into force for all members of some channels, as far as it is not in force yet. */
     public void deploy(ContractSpec.Definition definition, List<ChannelId> channels) throws IOException {
         for (ChannelId channel : channels) {
-            new ChannelDeployment(this, channel, definition).run();
+            deploy(definition, channel);
             settings.checks().deployed(definition, channel);
             awaitAnnouncements(channel);
+        }
+    }
+
+    private void deploy(ContractSpec.Definition definition, ChannelId channel) throws IOException {
+        boolean isUpdate = false;
+        try {
+            List<Deployment> byOrganisation = new ArrayList<>();
+            for (DevPeer peer : members(channel)) {
+                Administrator administrator = new Administrator(this, channel, peer);
+                administrator.install(definition.packageId(), definition.packageFile());
+                if (peer.self().number() == 0) {
+                    byOrganisation.add(new Deployment(
+                            administrator, definition.name(), Optional.of(committed -> definition.approval())));
+                }
+            }
+            Deployment first = byOrganisation.get(0);
+            isUpdate = first.committed().getSequence() > 0;
+            byOrganisation.forEach(deployment -> deployment.approve(definition.packageId()));
+            if (!first.isInForce()) {
+                first.commit(agreed -> true);
+            }
+        } catch (UncheckedIOException e) {
+            IOException cause = Objects.requireNonNull(e.getCause());
+            if (cause instanceof InterruptedIOException stopped) {
+                throw stopped;
+            }
+            String advice = isUpdate ? ", unless you undo the change or delete the ledgers with --reset" : "";
+            throw new IOException(
+                    cause.getMessage() + "; " + definition.name() + " cannot be deployed in " + channel + advice, e);
+        }
+        // A peer that a later start has added must first pull its organisation's approval.
+        for (DevPeer peer : members(channel)) {
+            Outcomes.await(
+                    () -> peer.in(channel).stream()
+                            .anyMatch(runs -> runs.getName().equals(definition.name())),
+                    peer.self() + " to offer " + definition.name());
         }
     }
 
@@ -146,20 +187,17 @@ public final class Nodes implements Closeable {
         }
     }
 
-    /** Orders transactions one after the other, and fails unless all of them are valid. */
-    void commit(ChannelId channel, List<Envelope> transactions) throws IOException {
+    /** Orders a transaction, and fails unless it is valid. */
+    void commit(ChannelId channel, Envelope transaction) throws IOException {
         ChannelLedger ledger = members(channel).get(0).peer().ledger(channel);
-        for (Envelope transaction : transactions) {
-            BroadcastResponse response = Outcomes.await(orderer().submit(transaction), "the orderer");
-            if (response.getStatus() != Status.SUCCESS) {
-                throw new IOException(response.getInfo());
-            }
-            String id = TransactionParser.id(transaction.toByteString()).toStringUtf8();
-            TxValidationCode code =
-                    Outcomes.await(ledger.committed(id), "a commit").code();
-            if (code != TxValidationCode.VALID) {
-                throw new IOException("a transaction of the deployment is invalid: " + code);
-            }
+        BroadcastResponse response = Outcomes.await(orderer().submit(transaction), "the orderer");
+        if (response.getStatus() != Status.SUCCESS) {
+            throw new IOException(response.getInfo());
+        }
+        String id = TransactionParser.id(transaction.toByteString()).toStringUtf8();
+        TxValidationCode code = Outcomes.await(ledger.committed(id), "a commit").code();
+        if (code != TxValidationCode.VALID) {
+            throw new IOException("a transaction of the deployment is invalid: " + code);
         }
         awaitCommits(channel);
     }
