@@ -6,6 +6,7 @@ import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Context;
 import io.grpc.Status.Code;
@@ -38,8 +39,13 @@ record CommitStatuses(ServedChannels channels, SiblingGateways siblings) {
                 request.getChannelId(),
                 RESOURCE,
                 new SignedData(request.getIdentity(), signed.getRequest(), signed.getSignature()));
+        CallTimes.name(channel.name(), request.getTransactionId());
+        channel.config()
+                .orderer()
+                .ifPresent(orderer -> CallTimes.expect(orderer.batch().timeout()));
         CompletableFuture<TransactionStatus> status = channel.readable().committed(request.getTransactionId());
-        CompletableFuture<CommitStatusResponse> answer = status.thenApply(CommitStatuses::response)
+        CompletableFuture<CommitStatusResponse> answer = CallTimes.measure("commit", "", () -> status)
+                .thenApply(CommitStatuses::response)
                 .exceptionallyComposeAsync(
                         failure -> {
                             if (channel.ledger().isClosed()) {

@@ -26,9 +26,14 @@ import org.hyperledger.fabric.protos.gateway.SignedChaincodeEventsRequest;
 import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
 import org.hyperledger.fabric.protos.gateway.SubmitRequest;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The methods of {@code gateway.Gateway}: each call goes to the class that knows how, and ends with the client. */
 public final class GatewayService extends GatewayGrpc.GatewayImplBase {
+    private static final Logger log = LoggerFactory.getLogger(GatewayService.class);
+
+    private final SlowCalls slowCalls;
     private final Evaluations evaluations;
     private final Endorsements endorsing;
     private final Submissions submissions;
@@ -48,6 +53,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
             List<AddressOverride> overrides,
             Consumer<OrderedTransaction> ordered) {
         Connections connections = ports.connections();
+        this.slowCalls = new SlowCalls(connections.clock(), log::info);
         RemoteCalls calls = new RemoteCalls(connections);
         ProposalGate gate = new ProposalGate(ports.channels());
         LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address(), timeouts.endorsement());
@@ -90,22 +96,22 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
 
     @Override
     public void evaluate(EvaluateRequest request, StreamObserver<EvaluateResponse> client) {
-        answer(client, () -> evaluations.evaluate(request));
+        answer("Evaluate", client, () -> evaluations.evaluate(request));
     }
 
     @Override
     public void endorse(EndorseRequest request, StreamObserver<EndorseResponse> client) {
-        answer(client, () -> endorsing.endorse(request));
+        answer("Endorse", client, () -> endorsing.endorse(request));
     }
 
     @Override
     public void submit(SubmitRequest request, StreamObserver<SubmitResponse> client) {
-        answer(client, () -> submissions.submit(request));
+        answer("Submit", client, () -> submissions.submit(request));
     }
 
     @Override
     public void commitStatus(SignedCommitStatusRequest request, StreamObserver<CommitStatusResponse> client) {
-        answer(client, () -> statuses.answer(request));
+        answer("CommitStatus", client, () -> statuses.answer(request));
     }
 
     @Override
@@ -118,10 +124,10 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
     }
 
     /** @param begin makes the answer, or throws what the client is to be told instead */
-    private static <A> void answer(StreamObserver<A> client, Supplier<CompletableFuture<A>> begin) {
+    private <A> void answer(String method, StreamObserver<A> client, Supplier<CompletableFuture<A>> begin) {
         CompletableFuture<A> answer;
         try {
-            answer = begin.get();
+            answer = slowCalls.watch(method, begin);
         } catch (RuntimeException failure) {
             client.onError(GatewayErrors.of(failure));
             return;

@@ -11,6 +11,7 @@ import dev.grapevine.proto.time.Timeouts;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.endorser.EndorserService;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -60,6 +61,10 @@ record LocalEndorser(EndorserService service, RemoteNode node, Duration patience
 
     /** Never fails; the answer says what went wrong. */
     CompletableFuture<EndorserAnswer> ask(UnpackedProposal proposal, Purpose purpose) {
+        return CallTimes.measure("endorser", node.address(), () -> process(proposal, purpose));
+    }
+
+    private CompletableFuture<EndorserAnswer> process(UnpackedProposal proposal, Purpose purpose) {
         // The cancellation stops the proposal's queries.
         Context.CancellableContext call = Context.current().withCancellation();
         Context outside = call.attach();

@@ -6,6 +6,7 @@ import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.Attempts;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Metadata;
@@ -41,7 +42,10 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
     CompletableFuture<EndorserAnswer> ask(VisiblePeer endorser, Proposed proposed, Runnable stalled) {
         return own.is(endorser)
                 ? own.ask(proposed.proposal(), Purpose.ENDORSEMENT)
-                : ask(RemoteNode.of(endorser, proposed.channel().config()), proposed, stalled, 0);
+                : CallTimes.measure(
+                        "endorser",
+                        endorser.address(),
+                        () -> ask(RemoteNode.of(endorser, proposed.channel().config()), proposed, stalled, 0));
     }
 
     private CompletableFuture<EndorserAnswer> ask(RemoteNode endorser, Proposed proposed, Runnable stalled, int waits) {

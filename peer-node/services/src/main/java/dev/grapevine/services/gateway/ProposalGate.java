@@ -8,6 +8,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import java.util.Optional;
@@ -64,6 +65,7 @@ record ProposalGate(ServedChannels channels) {
         ServedChannel channel = channels.find(proposal.channel())
                 .orElseThrow(
                         () -> GatewayErrors.of(unknown, "this peer is not in a channel '" + proposal.channel() + "'"));
+        CallTimes.name(channel.name(), proposal.transactionId());
         return new Proposed(proposal, channel, stale(channel));
     }
 

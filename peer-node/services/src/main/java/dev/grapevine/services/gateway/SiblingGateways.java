@@ -5,6 +5,7 @@ import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.failover.Attempts;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.gateway.ordering.RelayProtocol;
@@ -46,7 +47,8 @@ record SiblingGateways(EndorserDirectory directory, RemoteCalls calls, LocalEndo
                 .of(channel, Context.current().fixedContextExecutor(executor))
                 .thenCompose(peers -> Attempts.first(
                         siblings(peers, channel),
-                        (sibling, stalled) -> ask(sibling, method, request, stalled),
+                        (sibling, stalled) -> CallTimes.measure(
+                                "relay", sibling.address(), () -> ask(sibling, method, request, stalled)),
                         (sibling, outcome) -> outcome))
                 .thenCompose(outcome -> outcome.orElseGet(() -> CompletableFuture.failedFuture(refusal)));
     }

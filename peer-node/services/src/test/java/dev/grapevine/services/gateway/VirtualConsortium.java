@@ -60,9 +60,11 @@ final class VirtualConsortium implements ApplicationChaincodes {
     /** The peers that have got a proposal, including probes. */
     final List<String> asked = new ArrayList<>();
 
+    final List<String> slowCalls = new ArrayList<>();
     final Connections connections;
 
     private final VirtualClock clock;
+    private final SlowCalls watch;
     private final VirtualNetwork network;
     private final Endorsements endorsements;
     private Verdict<EndorsementPlan> plan;
@@ -70,6 +72,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
     /** @param sizes the number of peers of each organisation, the gateway's first */
     VirtualConsortium(RecordedLedger ledger, VirtualClock clock, ModelledPolicies policies, List<Integer> sizes) {
         this.clock = clock;
+        this.watch = new SlowCalls(clock, slowCalls::add);
         this.network = new VirtualNetwork(clock);
         ScriptedPeer gossip = new ScriptedPeer();
         for (int organisation = 0; organisation < sizes.size(); organisation++) {
@@ -167,8 +170,8 @@ final class VirtualConsortium implements ApplicationChaincodes {
                 .build();
         long began = clock.nanoTime();
         int before = asked.size();
-        CompletableFuture<EndorseResponse> call =
-                clock.serve(clock.deadlineAfter(deadline), () -> endorsements.endorse(request));
+        CompletableFuture<EndorseResponse> call = clock.serve(
+                clock.deadlineAfter(deadline), () -> watch.watch("Endorse", () -> endorsements.endorse(request)));
         Status status = clock.time.runUntil(call::isDone, deadline)
                 ? call.handle((response, failure) -> failure == null ? Status.OK : Status.fromThrowable(failure))
                         .join()

@@ -4,6 +4,7 @@ import static org.hyperledger.fabric.protos.common.Status.SERVICE_UNAVAILABLE;
 import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
 
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayClock;
@@ -105,7 +106,7 @@ final class Broadcast {
      */
     CompletableFuture<Outcome> send(RemoteNode orderer, Envelope transaction, Runnable stalled) {
         Handover handover = new Handover(orderer, transaction, stalled);
-        return handover.attempt()
+        return CallTimes.measure("orderer", orderer.address(), handover::attempt)
                 .handle((response, failure) -> failure == null ? outcome(orderer, response) : handover.failed(failure))
                 .thenCompose(outcome -> outcome.accepted()
                         ? CompletableFuture.completedFuture(outcome)

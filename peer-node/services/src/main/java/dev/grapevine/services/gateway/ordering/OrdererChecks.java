@@ -3,6 +3,7 @@ package dev.grapevine.services.gateway.ordering;
 import com.google.protobuf.Empty;
 import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.NodeConnection;
 import dev.grapevine.services.gateway.failover.RemoteNode;
@@ -48,8 +49,8 @@ final class OrdererChecks {
 
     /** Checks one orderer for the client of the current gRPC context. */
     CompletableFuture<Route.Check> check(RemoteNode orderer, Runnable stalled) {
-        return new WatchedCall<>(connections, orderer, HEALTH, Empty.getDefaultInstance(), timeout)
-                .ask(new Metadata(), stalled)
+        var call = new WatchedCall<>(connections, orderer, HEALTH, Empty.getDefaultInstance(), timeout);
+        return CallTimes.measure("check of orderer", orderer.address(), () -> call.ask(new Metadata(), stalled))
                 .thenApply(end -> {
                     if (!end.responded()) {
                         return new Route.Check(Route.Reach.NO, List.of(orderer.detail(Reasons.of(end.status()))));

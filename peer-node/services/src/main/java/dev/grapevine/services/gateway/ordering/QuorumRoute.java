@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway.ordering;
 
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.gateway.ordering.Broadcast.Result;
 import io.grpc.Context;
@@ -26,7 +27,8 @@ final class QuorumRoute implements Route {
     private final OrderingService service;
 
     /** The remaining orderers must get the transaction even when the client has its response, unless they have stalled. */
-    private final Context.CancellableContext copies = Context.ROOT.withCancellation();
+    private final Context.CancellableContext copies =
+            CallTimes.current().in(Context.ROOT).withCancellation();
 
     QuorumRoute(Broadcast broadcast, OrdererChecks checks, Submitted submitted) {
         this.broadcast = broadcast;

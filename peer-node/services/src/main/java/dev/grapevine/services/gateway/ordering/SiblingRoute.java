@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway.ordering;
 
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
@@ -56,8 +57,10 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
     /** A Go peer whose packets are dropped never responds, so the call ends while the client can still get the details. */
     @Override
     public CompletableFuture<Outcome> send(Runnable stalled) {
-        return call(request, Collections.max(List.of(ClientDeadline.spare(timeout), ClientDeadline.overdue(timeout))))
-                .send(RelayProtocol.relayHeaders(), stalled)
+        var call =
+                call(request, Collections.max(List.of(ClientDeadline.spare(timeout), ClientDeadline.overdue(timeout))));
+        return CallTimes.measure(
+                        "relay", sibling.node().address(), () -> call.send(RelayProtocol.relayHeaders(), stalled))
                 .thenApply(this::outcome);
     }
 

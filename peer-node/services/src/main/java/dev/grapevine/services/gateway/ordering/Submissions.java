@@ -9,6 +9,7 @@ import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeers;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.state.deliver.AddressOverride;
@@ -77,6 +78,7 @@ public final class Submissions {
             throw GatewayErrors.of(
                     Code.ABORTED, "the transaction's creator may not write to the channel: " + refusal.detail());
         });
+        CallTimes.name(channel.name(), request.getTransactionId());
         ChannelConfig config = channel.config();
         long height = channel.chain().height();
         OrderingService service = OrderingService.of(config, overrides);
