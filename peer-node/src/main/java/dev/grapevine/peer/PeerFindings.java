@@ -1,7 +1,12 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.chaincode.definition.ChaincodeParameters;
+import dev.grapevine.chaincode.definition.StoredDefinition;
+import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.endorsement.Satisfiability;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.PrivateRemedies;
@@ -151,7 +156,7 @@ final class PeerFindings {
     private List<HealthFinding> read(ServedChannel channel) {
         ChannelId id = channel.id();
         List<HealthFinding> findings = new ArrayList<>();
-        findings.addAll(check(id, "chaincodes", () -> ofChaincodes(id)));
+        findings.addAll(check(id, "chaincodes", () -> ofChaincodes(id, channel.config())));
         channel.ledger()
                 .privateData()
                 .ifPresent(data -> findings.addAll(check(id, "private data", () -> ofPrivateData(id, data))));
@@ -196,14 +201,32 @@ final class PeerFindings {
         return findings;
     }
 
-    private List<HealthFinding> ofChaincodes(ChannelId channel) {
+    private List<HealthFinding> ofChaincodes(ChannelId channel, ChannelConfig config) {
         List<HealthFinding> findings = new ArrayList<>();
         chaincodes
                 .statuses(channel)
                 .forEach(status -> ofChaincode(channel, status).ifPresent(findings::add));
-        for (String name : chaincodes.uninstalled(channel)) {
+        InvokableChaincodes.Listing listing = chaincodes.listing(channel);
+        for (String name : listing.uninstalled()) {
             findings.add(Problem.CHAINCODE_NOT_INSTALLED.in(
                     channel, component(name), unendorsed(channel, "none of its live peers has the approved package")));
+        }
+        for (StoredDefinition definition : listing.unapproved()) {
+            String cause = replication.node().organisation()
+                    + " has not approved the committed definition, which has sequence " + definition.sequence();
+            findings.add(Problem.CHAINCODE_NOT_APPROVED.in(
+                    channel, component(definition.name()), unendorsed(channel, cause)));
+        }
+        for (StoredDefinition definition : listing.endorsed()) {
+            ChaincodeParameters parameters = definition.parameters();
+            List<String> obstacles = new Satisfiability(config)
+                    .obstacles(parameters.validation().getValidationParameter(), parameters.collections());
+            if (!obstacles.isEmpty()) {
+                findings.add(Problem.POLICY_UNSATISFIABLE.in(
+                        channel,
+                        component(definition.name()),
+                        "in channel " + channel + ": " + String.join("; ", obstacles)));
+            }
         }
         return findings;
     }

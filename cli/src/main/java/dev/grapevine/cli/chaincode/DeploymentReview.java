@@ -16,9 +16,11 @@ import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 record DeploymentReview(LifecycleClient lifecycle, Deployment deployment) {
     private static final String AGREEMENT = "/Channel/Application/LifecycleEndorsement";
 
-    /** Returns how the wanted definition differs from the committed one, or before the first commit from the approved one. */
+    /** Returns how the wanted definition differs from the committed one. If it is that one, or the first, it is compared with the organisation's approval. */
     List<Change> changes() {
-        return (deployment.committed().getSequence() == 0 ? deployment.pending() : Optional.of(deployment.committed()))
+        var approved = deployment.isInForce() ? deployment.lastApproval() : deployment.pending();
+        boolean isUpdate = deployment.committed().getSequence() > 0 && !deployment.isInForce();
+        return (isUpdate ? Optional.of(deployment.committed()) : approved)
                 .map(before -> Change.between(before, deployment.wanted()))
                 .orElse(List.of());
     }
@@ -54,13 +56,7 @@ record DeploymentReview(LifecycleClient lifecycle, Deployment deployment) {
             return !approved.get().equals(wantedPackage)
                     && !lifecycle.installed().contains(approved.get());
         }
-        return deployment.committed().getSequence() > 0
-                && lifecycle
-                        .approval(
-                                deployment.wanted().getName(),
-                                deployment.committed().getSequence())
-                        .isEmpty()
-                && lifecycle.approvalsInForce(deployment.wanted().getName()).getOrDefault(lifecycle.mspId(), false);
+        return deployment.hasApprovedCommitted() && deployment.lastApproval().isEmpty();
     }
 
     /** Only warns, since Fabric allows a policy to name an organisation that will join later. */

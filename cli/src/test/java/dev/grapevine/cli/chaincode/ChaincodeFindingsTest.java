@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.deploy.PackageFile;
+import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -17,13 +18,17 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.hyperledger.fabric.protos.common.ConfigPolicy;
+import org.hyperledger.fabric.protos.common.ImplicitMetaPolicy;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeSource;
 import org.junit.jupiter.api.AutoClose;
@@ -122,14 +127,80 @@ class ChaincodeFindingsTest {
                 .as("every call fails, so doctor must exit with 1")
                 .allMatch(finding -> Finding.of(finding).level() == Finding.Level.WRONG);
 
+        approveWithoutPackage("shop");
+        awaitNoMissingPackage(peer);
+    }
+
+    /** Returns the names of the findings that the peer has for a chaincode. */
+    private List<String> findingsOf(String chaincode) {
+        return peer.running.findings().join().stream()
+                .filter(finding -> finding.component().equals("chaincode " + chaincode))
+                .map(HealthFinding::name)
+                .toList();
+    }
+
+    private void approveWithoutPackage(String chaincode) {
         try (Connection admin = peer.connect()) {
             LifecycleClient lifecycle = new LifecycleClient(admin, ChaincodeNetwork.CHANNEL.name());
             ApproveChaincodeDefinitionForMyOrgArgs.Builder approval =
-                    lifecycle.committed("shop").orElseThrow().toBuilder();
+                    lifecycle.committed(chaincode).orElseThrow().toBuilder();
             approval.getSourceBuilder().setUnavailable(ChaincodeSource.Unavailable.getDefaultInstance());
             lifecycle.approve(approval.build());
         }
-        awaitNoMissingPackage(peer);
+    }
+
+    private void letOneOrganisationDecide() {
+        ImplicitMetaPolicy any = ImplicitMetaPolicy.newBuilder()
+                .setRule(ImplicitMetaPolicy.Rule.ANY)
+                .setSubPolicy("Endorsement")
+                .build();
+        network.changeApplication(application -> {
+            ConfigPolicy.Builder policy = application.getPoliciesOrThrow("LifecycleEndorsement").toBuilder();
+            policy.getPolicyBuilder().setValue(any.toByteString());
+            application.putPolicies("LifecycleEndorsement", policy.build());
+        });
+    }
+
+    @Test
+    @Provokes("chaincode_not_approved")
+    void anOutvotedOrganisationIsToldAndApprovesWithItsPackage() {
+        String id = network.deploy("depot", port);
+        approveWithoutPackage("shop");
+        letOneOrganisationDecide();
+        eventually(() -> assertThat(network.org2.deploy("foreign", port).path("waiting_for"))
+                .isEmpty());
+        network.org2.deploy("shop", port, "-v", "2");
+        network.org2.deploy("depot", port, "-v", "2");
+        network.org2.deploy("depot", port, "-v", "3");
+
+        awaitFinding("chaincode_not_approved", "chaincode depot in channel lab", "Org1MSP", "sequence 3");
+        assertThat(findingsOf("shop")).as("the organisation has given it up").isEmpty();
+        assertThat(findingsOf("foreign")).as("the organisation never ran it").isEmpty();
+
+        CommandRun again = peer.run("deploy", "-n", "depot");
+        assertThat(again.exitCode()).as(again.err()).isZero();
+        assertThat(again.out()).contains("at sequence 3 in lab: approved", "version: 1.0 -> 3", id);
+        eventually(() -> assertThat(findingsOf("depot")).doesNotContain("chaincode_not_approved"));
+        eventually(() -> assertThat(peer.announcedBy(network.org2)).contains("depot:3"));
+    }
+
+    @Test
+    @Provokes("policy_unsatisfiable")
+    void aPolicyThatNeedsARemovedOrganisationIsNamed() {
+        String both = "AND('Org1MSP.peer', 'Org2MSP.peer')";
+        network.deploy("depot", port, "--policy", both);
+        network.deploy("retired", port, "--policy", both);
+        approveWithoutPackage("retired");
+
+        network.removeOrg2();
+
+        awaitFinding(
+                "policy_unsatisfiable",
+                "chaincode depot in channel lab",
+                both,
+                "Org2MSP is not an organisation of the channel");
+        assertThat(findingsOf("shop")).doesNotContain("policy_unsatisfiable");
+        assertThat(findingsOf("retired")).isEmpty();
     }
 
     @Test

@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
@@ -150,11 +151,16 @@ final class ChaincodeNetwork implements AutoCloseable {
 
     /** Orders the channel's first configuration update, which removes Org2. */
     void removeOrg2() {
+        changeApplication(application -> application.removeGroups("Org2MSP"));
+    }
+
+    /** Orders the channel's first configuration update. */
+    void changeApplication(Consumer<ConfigGroup.Builder> change) {
         ChannelConfig config =
                 ChannelConfig.ofBlock(genesis, SignatureProvider.fastest()).value();
         ConfigGroup root = config.message().getChannelGroup();
-        ConfigGroup.Builder application =
-                root.getGroupsOrThrow("Application").toBuilder().removeGroups("Org2MSP");
+        ConfigGroup.Builder application = root.getGroupsOrThrow("Application").toBuilder();
+        change.accept(application);
         Envelope update = ConfigChange.between(
                         config,
                         root.toBuilder()

@@ -318,6 +318,16 @@ public enum Problem {
             Effect.READY,
             "No live peer of this organisation has the package that it has approved for a committed chaincode.",
             "Start a peer that has the package, or install it. If the organisation no longer runs the chaincode, approve its definition without a package ID."),
+    CHAINCODE_NOT_APPROVED(
+            ERROR,
+            Effect.READY,
+            "Other organisations have committed a new definition of a chaincode that this peer has run, and this organisation has not approved it.",
+            "Review the definition with `grapevine chaincode list`, and approve it with `grapevine chaincode deploy`. If the organisation no longer runs the chaincode, approve its definition without a package ID."),
+    POLICY_UNSATISFIABLE(
+            ERROR,
+            Effect.READY,
+            "The channel's organisations cannot satisfy a policy of a chaincode that this organisation runs, or of one of its collections.",
+            "Deploy a definition with another policy, or add the missing organisation or policy to the channel's configuration."),
     ENDORSERS_OFFLINE(
             ERROR,
             Effect.READY,

@@ -68,20 +68,39 @@ public record InvokableChaincode(
 
     /** Returns the names of the chaincodes whose approved package is not installed. */
     public static List<String> uninstalled(WorldState state, LocalPackages local) {
-        return approved(state, local).stream()
-                .filter(definition -> definition.hasPackage(local.mspId(), state)
-                        && local.of(definition, state).isEmpty())
+        return endorsed(state, local).stream()
+                .filter(definition -> local.of(definition, state).isEmpty())
                 .map(StoredDefinition::name)
                 .toList();
     }
 
+    /** Returns the definitions that the organisation has approved with a package, and so means to run. */
+    public static List<StoredDefinition> endorsed(WorldState state, LocalPackages local) {
+        return approved(state, local).stream()
+                .filter(definition -> definition.hasPackage(local.mspId(), state))
+                .toList();
+    }
+
+    /** Returns the definitions that were committed without the organisation, although this peer has the package of its last approval. */
+    public static List<StoredDefinition> unapproved(WorldState state, LocalPackages local) {
+        return committed(state).stream()
+                .filter(definition -> !definition.isApprovedBy(local.mspId(), state)
+                        && definition.lastRanFrom(local.installed(), local.mspId(), state))
+                .toList();
+    }
+
     private static List<StoredDefinition> approved(WorldState state, LocalPackages local) {
+        return committed(state).stream()
+                .filter(definition -> definition.isApprovedBy(local.mspId(), state))
+                .toList();
+    }
+
+    private static List<StoredDefinition> committed(WorldState state) {
         List<StoredDefinition> found = new ArrayList<>();
         ByteString start = ByteString.copyFromUtf8(DefinitionKeys.METADATA);
         try (KeyCursor keys = state.scan(DefinitionKeys.NAMESPACE, start, ByteString.EMPTY)) {
             while (keys.next() && keys.key().startsWith(start)) {
                 StoredDefinition.of(keys.key().substring(start.size()).toStringUtf8(), state)
-                        .filter(definition -> definition.isApprovedBy(local.mspId(), state))
                         .ifPresent(found::add);
             }
         }

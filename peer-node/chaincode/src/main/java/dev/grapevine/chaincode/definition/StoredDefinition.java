@@ -10,6 +10,7 @@ import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.proto.Sha256;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -68,9 +69,23 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
 
     /** Whether an organisation has named this package for the definition. */
     public boolean runsFrom(PackageId packageId, String mspId, WorldState state) {
-        String approval = DefinitionKeys.approval(name, sequence);
+        return names(DefinitionKeys.approval(name, sequence), packageId, mspId, state);
+    }
+
+    private static boolean names(String approval, PackageId packageId, String mspId, WorldState state) {
         return holds(state, mspId, DefinitionKeys.packageMetadata(approval), DefinitionKeys.LOCAL_PACKAGE)
                 && holds(state, mspId, DefinitionKeys.packageId(approval), stored(packageId.text()));
+    }
+
+    /** Whether the newest sequence that an organisation has approved, up to this one and in any form, names one of these packages. */
+    boolean lastRanFrom(List<PackageId> packages, String mspId, WorldState state) {
+        for (long approved = sequence; approved > 0; approved--) {
+            String approval = DefinitionKeys.approval(name, approved);
+            if (holds(state, mspId, DefinitionKeys.metadata(approval), DefinitionKeys.PARAMETERS)) {
+                return packages.stream().anyMatch(id -> names(approval, id, mspId, state));
+            }
+        }
+        return false;
     }
 
     /** Whether an organisation's approval names any package. */

@@ -67,11 +67,29 @@ public final class Deployment {
     public Optional<String> approvedPackage() {
         return pending.filter(next -> committed.getSequence() == 0
                         || (!inForce && next.getVersion().equals(wanted.getVersion())))
-                .or(() -> committed.getSequence() == 0
-                        ? Optional.empty()
-                        : lifecycle.approval(wanted.getName(), committed.getSequence()))
+                .or(this::lastApproval)
                 .map(Deployment::packageId)
                 .filter(id -> !id.isEmpty());
+    }
+
+    /**
+     * Returns the organisation's approval of the committed sequence, or its newest earlier one if the others have committed without it. An
+     * earlier approval must not stand in for one whose private data the peer merely lacks.
+     */
+    public Optional<ApproveChaincodeDefinitionForMyOrgArgs> lastApproval() {
+        for (long sequence = committed.getSequence(); sequence > 0; sequence--) {
+            Optional<ApproveChaincodeDefinitionForMyOrgArgs> approval = lifecycle.approval(wanted.getName(), sequence);
+            if (approval.isPresent() || (sequence == committed.getSequence() && hasApprovedCommitted())) {
+                return approval;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the organisation has approved the committed definition, by the hashes that every peer has. */
+    public boolean hasApprovedCommitted() {
+        return committed.getSequence() > 0
+                && lifecycle.approvalsInForce(wanted.getName()).getOrDefault(lifecycle.mspId(), false);
     }
 
     public static String packageId(ApproveChaincodeDefinitionForMyOrgArgs approval) {

@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.endorse;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.LocalPackages;
 import dev.grapevine.chaincode.definition.PackageId;
+import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.ChannelDefinitions;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
@@ -37,7 +38,14 @@ public final class InvokableChaincodes implements ChannelDefinitions {
         }
     }
 
-    private record Listing(List<InvokableChaincode> invokable, List<String> uninstalled) {}
+    /** The results of the methods of {@link InvokableChaincode} for one channel. */
+    public record Listing(
+            List<InvokableChaincode> invokable,
+            List<String> uninstalled,
+            List<StoredDefinition> endorsed,
+            List<StoredDefinition> unapproved) {
+        public static final Listing EMPTY = new Listing(List.of(), List.of(), List.of(), List.of());
+    }
 
     private final String mspId;
     private final JoinedChannels channels;
@@ -76,12 +84,8 @@ public final class InvokableChaincodes implements ChannelDefinitions {
         return listing(channel).invokable();
     }
 
-    /** As {@link InvokableChaincode#uninstalled}; none while the channel's state is not known. */
-    public List<String> uninstalledIn(EndorsingChannel channel) {
-        return listing(channel).uninstalled();
-    }
-
-    private Listing listing(EndorsingChannel channel) {
+    /** Returns an empty listing while the channel's state is not known. */
+    public Listing listing(EndorsingChannel channel) {
         try {
             Cache cache = cache(channel, channel.revision());
             Listing listing = cache.listing;
@@ -89,13 +93,15 @@ public final class InvokableChaincodes implements ChannelDefinitions {
                 try (LedgerMoment moment = channel.moment()) {
                     listing = new Listing(
                             InvokableChaincode.all(moment, cache.local),
-                            InvokableChaincode.uninstalled(moment, cache.local));
+                            InvokableChaincode.uninstalled(moment, cache.local),
+                            InvokableChaincode.endorsed(moment, cache.local),
+                            InvokableChaincode.unapproved(moment, cache.local));
                 }
                 cache.listing = listing;
             }
             return listing;
         } catch (NoStateException | EndorsementException noState) {
-            return new Listing(List.of(), List.of());
+            return Listing.EMPTY;
         }
     }
 

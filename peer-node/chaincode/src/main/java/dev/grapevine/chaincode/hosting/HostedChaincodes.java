@@ -279,9 +279,9 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         return runtime.installer();
     }
 
-    /** Returns the names of a channel's chaincodes whose approved package is not installed. */
-    public List<String> uninstalled(ChannelId channel) {
-        return channels.find(channel).map(invokable::uninstalledIn).orElse(List.of());
+    /** Returns a channel's definitions, by their approvals and packages. */
+    public InvokableChaincodes.Listing listing(ChannelId channel) {
+        return channels.find(channel).map(invokable::listing).orElse(InvokableChaincodes.Listing.EMPTY);
     }
 
     /** The states of the chaincodes that can be invoked in a channel. */

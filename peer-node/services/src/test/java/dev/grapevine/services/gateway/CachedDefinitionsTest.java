@@ -188,7 +188,7 @@ class CachedDefinitionsTest implements InstalledPackages {
         try (LedgerMoment moment = channel.served().moment()) {
             LocalPackages local = new LocalPackages(OWN, ids(), false);
             assertThat(invokable.in(channel.served())).as(when).isEqualTo(InvokableChaincode.all(moment, local));
-            assertThat(invokable.uninstalledIn(channel.served()))
+            assertThat(invokable.listing(channel.served()).uninstalled())
                     .as(when)
                     .isEqualTo(InvokableChaincode.uninstalled(moment, local));
             List<Object> stored = List.of(
