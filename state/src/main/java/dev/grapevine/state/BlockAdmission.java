@@ -19,7 +19,7 @@ final class BlockAdmission {
     /** A gossiped block this far ahead of the chain is kept if there is much room: it is here, verified, and will be needed. */
     private static final int GOSSIP_REACH = 512;
 
-    private record Waiting(VerifiedBlock block, BlockArrival arrival, Runnable whenRoom) {}
+    private record Waiting(VerifiedBlock block, Ledger.Arrival arrival, Runnable whenRoom) {}
 
     private final StateContext context;
     private final StateConfig config;
@@ -66,7 +66,7 @@ final class BlockAdmission {
      * {@value #GOSSIP_REACH} while three quarters of the buffer's bytes are free. Fabric always refuses the former, so that a peer which
      * falls behind a little fetches again what it is sent, and falls behind further.
      */
-    boolean gossiped(VerifiedBlock block, BlockArrival arrival) {
+    boolean gossiped(VerifiedBlock block, Ledger.Arrival arrival) {
         return pushWithin(gossipReach(), block, arrival);
     }
 
@@ -80,7 +80,7 @@ final class BlockAdmission {
         return buffer.next() + gossipReach();
     }
 
-    private boolean pushWithin(int reach, VerifiedBlock block, BlockArrival arrival) {
+    private boolean pushWithin(int reach, VerifiedBlock block, Ledger.Arrival arrival) {
         if (Long.compareUnsigned(block.number() - buffer.next(), reach) >= 0) {
             return refuse(buffer.judge(block.number()) == PayloadBuffer.Push.OLD ? "old" : "too_far_ahead");
         }
@@ -92,7 +92,7 @@ final class BlockAdmission {
      *
      * @param whenRoom run once when the next one may come: at once, or when the buffer has emptied. Never run after a halt
      */
-    void delivered(VerifiedBlock block, BlockArrival arrival, Runnable whenRoom) {
+    void delivered(VerifiedBlock block, Ledger.Arrival arrival, Runnable whenRoom) {
         if (config.nonBlockingCommitMode()) {
             pushWithin(config.blockBufferSize(), block, arrival);
             whenRoom.run();
@@ -162,7 +162,7 @@ final class BlockAdmission {
     }
 
     /** Takes a block that has a place in the buffer. */
-    boolean push(VerifiedBlock block, BlockArrival arrival) {
+    boolean push(VerifiedBlock block, Ledger.Arrival arrival) {
         if (halt.isHalted()) {
             return refuse("halted");
         }

@@ -222,9 +222,9 @@ public final class BlockPipeline implements BlockEntrance {
                                 + "; add it again later");
     }
 
-    private BlockArrival announce(BlockSource source, String sender, VerifiedBlock block) {
+    private Ledger.Arrival announce(BlockSource source, String sender, VerifiedBlock block) {
         onVerified.forEach(listener -> context.scheduler().attempt(() -> listener.accept(source, block)));
-        return new BlockArrival(source, sender, context.scheduler().nanoTime());
+        return new Ledger.Arrival(source, sender, context.scheduler().nanoTime());
     }
 
     /** Moves on every block that can move, whatever has kept it until now. */

@@ -41,7 +41,7 @@ final class CommitPipeline {
     private static final Backoff RETRIES = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final Duration HANGING = Duration.ofSeconds(30);
 
-    private record Given(VerifiedBlock block, BlockArrival arrival, long since) {}
+    private record Given(VerifiedBlock block, Ledger.Arrival arrival, long since) {}
 
     private final StateContext context;
     private final Ledger ledger;
@@ -52,7 +52,7 @@ final class CommitPipeline {
     private final Meters.Histogram duration;
     private final List<Consumer<VerifiedBlock>> listeners = new ArrayList<>();
     private final Deque<Given> inFlight = new ArrayDeque<>();
-    private final Map<Long, BlockArrival> arrivals = new HashMap<>();
+    private final Map<Long, Ledger.Arrival> arrivals = new HashMap<>();
     private final Alarm again;
     private final List<Runnable> onLost = new ArrayList<>();
     private final List<Runnable> onProgress = new ArrayList<>();
@@ -107,7 +107,7 @@ final class CommitPipeline {
     }
 
     /** Notes how a block of the buffer has arrived. A later copy replaces one that had to be given up. */
-    void arrived(long number, BlockArrival arrival) {
+    void arrived(long number, Ledger.Arrival arrival) {
         arrivals.put(number, arrival);
     }
 
@@ -204,7 +204,7 @@ final class CommitPipeline {
     }
 
     private void append(VerifiedBlock block) {
-        BlockArrival arrival = Objects.requireNonNull(arrivals.remove(block.number()));
+        Ledger.Arrival arrival = Objects.requireNonNull(arrivals.remove(block.number()));
         Given given = new Given(block, arrival, context.scheduler().nanoTime());
         buffer.pop();
         inFlight.add(given);

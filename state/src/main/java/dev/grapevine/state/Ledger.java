@@ -12,6 +12,14 @@ import org.jspecify.annotations.Nullable;
  * One channel's chain on disk. Called on the loop; works on a worker of its own and answers on the loop.
  */
 public interface Ledger {
+    /**
+     * Says how a block has reached this peer.
+     *
+     * @param sender the address of a peer or an orderer, or the PKI-ID of a peer whose address is unknown; empty for the embedding program
+     * @param nanoTime when the block had been verified
+     */
+    record Arrival(BlockSource source, String sender, long nanoTime) {}
+
     /** Number of blocks that are durably stored. */
     long height();
 
@@ -52,7 +60,7 @@ public interface Ledger {
     void append(VerifiedBlock block, Consumer<@Nullable Throwable> done);
 
     /** Appends the next block in the same way. A ledger that logs its blocks adds where this one came from. */
-    default void append(VerifiedBlock block, BlockArrival arrival, Consumer<@Nullable Throwable> done) {
+    default void append(VerifiedBlock block, Arrival arrival, Consumer<@Nullable Throwable> done) {
         append(block, done);
     }
 

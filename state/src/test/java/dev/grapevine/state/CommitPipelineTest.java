@@ -41,7 +41,7 @@ class CommitPipelineTest {
     @Test
     void theLedgerLearnsTheArrivalOfTheCopyThatItGets() {
         Peer ahead = network.peer("ahead", 2);
-        List<BlockArrival> arrivals = new ArrayList<>();
+        List<Ledger.Arrival> arrivals = new ArrayList<>();
         peer.ledger.onArrival(arrivals::add);
         peer.pipeline.nameSenders(sender -> sender.equals(ahead.id) ? "ahead" : "pusher", () -> "orderer");
 

@@ -25,7 +25,7 @@ public final class InMemoryLedger implements Ledger {
     private final List<ByteString> blocks = new ArrayList<>();
     private List<Append> waiting = new ArrayList<>();
     private ByteString lastHash;
-    private Consumer<BlockArrival> onArrival = arrival -> {};
+    private Consumer<Arrival> onArrival = arrival -> {};
     private boolean syncing;
     private int outOfOrder;
     private @Nullable Throwable failure;
@@ -79,13 +79,13 @@ public final class InMemoryLedger implements Ledger {
     }
 
     @Override
-    public void append(VerifiedBlock block, BlockArrival arrival, Consumer<@Nullable Throwable> done) {
+    public void append(VerifiedBlock block, Arrival arrival, Consumer<@Nullable Throwable> done) {
         onArrival.accept(arrival);
         append(block, done);
     }
 
     /** Sets who is told how each appended block has arrived. */
-    public void onArrival(Consumer<BlockArrival> listener) {
+    public void onArrival(Consumer<Arrival> listener) {
         onArrival = listener;
     }
 

@@ -3,7 +3,7 @@ package dev.grapevine.ledger.commit;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.blockstore.Tip;
-import dev.grapevine.state.BlockArrival;
+import dev.grapevine.state.Ledger;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Append(
         VerifiedBlock block,
-        @Nullable BlockArrival arrival,
+        Ledger.@Nullable Arrival arrival,
         @Nullable CompletableFuture<ExaminedBlock> examined,
         Consumer<@Nullable Throwable> done) {
     int size() {

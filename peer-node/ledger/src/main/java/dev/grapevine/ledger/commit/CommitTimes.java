@@ -8,7 +8,7 @@ import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_COM
 
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
-import dev.grapevine.state.BlockArrival;
+import dev.grapevine.state.Ledger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +39,8 @@ final class CommitTimes {
     private double validating;
 
     /** The seconds that a block's validation and its batch took, and the time at which they began. */
-    private record Written(long number, @Nullable BlockArrival arrival, long began, double validation, double batch) {}
+    private record Written(
+            long number, Ledger.@Nullable Arrival arrival, long began, double validation, double batch) {}
 
     CommitTimes(String channel, Meters meters) {
         this.processing = LEDGER_BLOCK_PROCESSING_TIME.in(meters, channel);
@@ -62,7 +63,7 @@ final class CommitTimes {
         processing.observe(validating);
     }
 
-    void written(long number, @Nullable BlockArrival arrival) {
+    void written(long number, Ledger.@Nullable Arrival arrival) {
         group.add(new Written(number, arrival, blockStart, validating, endPhase()));
         blockStart = phaseStart;
         validating = 0;
@@ -90,7 +91,7 @@ final class CommitTimes {
     }
 
     private static String origin(Written block) {
-        BlockArrival arrival = block.arrival();
+        Ledger.Arrival arrival = block.arrival();
         if (arrival == null) {
             return "";
         }

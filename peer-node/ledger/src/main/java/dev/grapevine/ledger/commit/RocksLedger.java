@@ -38,7 +38,6 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.state.BlockArrival;
 import dev.grapevine.state.Ledger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -190,7 +189,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     @Override
-    public void append(VerifiedBlock block, @Nullable BlockArrival arrival, Consumer<@Nullable Throwable> done) {
+    public void append(VerifiedBlock block, @Nullable Arrival arrival, Consumer<@Nullable Throwable> done) {
         if (closed.get()) {
             loop.execute(() -> done.accept(new IllegalStateException(obstacle().orElseThrow())));
         } else if (!committer.offer(new Append(block, arrival, validation.examine(block.block()), done))) {
