@@ -15,6 +15,8 @@ import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.ChannelKeys;
+import dev.grapevine.proto.settings.GossipKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
@@ -89,7 +91,7 @@ public final class GossipChannel {
         exchange = new StateInfoExchange(ports, config, id, view, stateInfo, stateInfoIntake, stateInfoSpread);
         earlyStateInfo = new EarlyStateInfo(
                 ports.scheduler(),
-                config.requestStateInfoInterval(),
+                config.get(ChannelKeys.REQUEST_STATE_INFO_INTERVAL),
                 view::lacksStateInfo,
                 () -> view.isNew() || ports.membership().extended().isEmpty(),
                 () -> {
@@ -106,17 +108,18 @@ public final class GossipChannel {
         roles = new SupplyRoles(ports, id, view, stateInfo, own);
         spread = new BlockSpread(
                 ports.scheduler(),
-                config.push().peers(),
+                config.get(GossipKeys.PROPAGATE_PEER_NUM),
                 new ChannelAudience(ports, id, view, own, roles, stateInfoIntake, blocks, entrance),
                 ports::drop);
         blockIntake = new BlockIntake(node, entrance, id, view, blocks, spread);
-        missed = new MissedBlocks(ports, view, blocks, config.maxBlockCountToStore());
+        missed = new MissedBlocks(ports, view, blocks, config.get(ChannelKeys.MAX_BLOCK_COUNT_TO_STORE));
         blockPull = new PullEngine(
                 ports.scheduler(),
                 ports.comm(),
-                config.pull(),
+                config.values(),
                 PullFrames.ofBlocks(id),
-                new BlockPull(view, own, blocks, config.maxBlockCountToStore() + 1, blockIntake, missed),
+                new BlockPull(
+                        view, own, blocks, config.get(ChannelKeys.MAX_BLOCK_COUNT_TO_STORE) + 1, blockIntake, missed),
                 ports.rejections(),
                 ports::drop);
         leadership = new LeadershipInbox(node, config);
@@ -141,11 +144,11 @@ public final class GossipChannel {
 
     private void start(GossipConfig config) {
         stateInfo.onChange(this::recountSoon);
-        periodic.every(config.publishStateInfoInterval(), () -> {
+        periodic.every(config.get(ChannelKeys.PUBLISH_STATE_INFO_INTERVAL), () -> {
             own.tick();
             own.repeatStanding();
         });
-        periodic.every(config.requestStateInfoInterval(), () -> {
+        periodic.every(config.get(ChannelKeys.REQUEST_STATE_INFO_INTERVAL), () -> {
             if (!own.hasLeft()) {
                 exchange.request();
             }
@@ -160,7 +163,7 @@ public final class GossipChannel {
             }
         };
         periodic.once(FIRST_LOOK, look);
-        periodic.every(config.membershipTrackerInterval(), look);
+        periodic.every(config.get(ChannelKeys.MEMBERSHIP_TRACKER_INTERVAL), look);
         blockPull.start();
         earlyStateInfo.look();
     }

@@ -12,6 +12,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.StateInfoDigest;
+import dev.grapevine.proto.settings.GossipKeys;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class StateInfoExchange {
     /** Asks for what we lack, as is done periodically: plain peers for all they know, and a neighbour for what differs. */
     void request() {
         request(neighbourhood.plainPartners(
-                member -> view.isOfChannel(member.pkiId()), config.pull().peers()));
+                member -> view.isOfChannel(member.pkiId()), config.get(GossipKeys.PULL_PEER_NUM)));
         digests.ask();
     }
 

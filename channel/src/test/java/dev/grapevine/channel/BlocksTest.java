@@ -7,6 +7,7 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
@@ -34,7 +35,7 @@ class BlocksTest {
         return network.peer(
                 organisation,
                 name,
-                GossipConfig.defaults(),
+                new GossipConfig(SettingValues.DEFAULTS),
                 new ModelledCrypto(organisation).join(CHANNEL, ORG1, ORG2, STRANGERS));
     }
 

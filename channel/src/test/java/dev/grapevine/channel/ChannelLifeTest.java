@@ -8,6 +8,7 @@ import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ class ChannelLifeTest {
         return network.peer(
                 organisation,
                 name,
-                GossipConfig.defaults(),
+                new GossipConfig(SettingValues.DEFAULTS),
                 new ModelledCrypto(organisation).join(CHANNEL, ORG1, ORG2));
     }
 

@@ -1,10 +1,11 @@
 package dev.grapevine.channel;
 
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.gossip.push.PushConfig;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,16 +33,7 @@ final class FakeNetwork {
 
     /** Fabric's settings, but for the number of peers in each group that a round of the push reaches. */
     static GossipConfig pushingTo(int peers) {
-        GossipConfig usual = GossipConfig.defaults();
-        PushConfig push = usual.push();
-        return new GossipConfig(
-                new PushConfig(push.maxBurstLatency(), push.maxBurstSize(), push.iterations(), peers),
-                usual.pull(),
-                usual.requestStateInfoInterval(),
-                usual.publishStateInfoInterval(),
-                usual.membershipTrackerInterval(),
-                usual.leaderAliveThreshold(),
-                usual.maxBlockCountToStore());
+        return new GossipConfig(SettingValues.DEFAULTS.with(GossipKeys.PROPAGATE_PEER_NUM, peers));
     }
 
     record Sent(PkiId from, PkiId to, SignedGossipMessage message) {}

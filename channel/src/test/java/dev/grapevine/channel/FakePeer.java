@@ -76,8 +76,7 @@ final class FakePeer {
                 new RejectionLog(node, meters),
                 new InnerMessages(100),
                 meters);
-        this.gossip = new GossipNode(
-                ports, config.push(), config.pull(), received -> toDiscovery.add((FakeReceived) received));
+        this.gossip = new GossipNode(ports, config.values(), received -> toDiscovery.add((FakeReceived) received));
         this.verification = new BlockVerification(node, node, this.crypto::verifyBlock);
         this.channels = new ChannelRouter(gossip, config, MemoryBudget.AMPLE);
         gossip.handOn(channels);

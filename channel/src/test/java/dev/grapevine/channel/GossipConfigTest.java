@@ -3,34 +3,42 @@ package dev.grapevine.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.gossip.pull.PullConfig;
+import dev.grapevine.proto.settings.ChannelKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class GossipConfigTest {
     @Test
     void theDefaultsAreFabrics() {
-        GossipConfig config = GossipConfig.defaults();
+        GossipConfig config = new GossipConfig(SettingValues.DEFAULTS);
 
-        assertThat(config.maxBlockCountToStore()).isEqualTo(10);
-        assertThat(config.push().maxBurstLatency()).isEqualTo(Duration.ofMillis(10));
-        assertThat(config.push().maxBurstSize()).isEqualTo(10);
-        assertThat(config.push().iterations()).isEqualTo(1);
-        assertThat(config.push().peers()).isEqualTo(3);
-        assertThat(config.pull().interval()).isEqualTo(Duration.ofSeconds(4));
-        assertThat(config.pull().peers()).isEqualTo(3);
-        assertThat(config.pull().digestWait()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(config.pull().requestWait()).isEqualTo(Duration.ofMillis(1500));
-        assertThat(config.pull().responseWait()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(config.get(ChannelKeys.MAX_BLOCK_COUNT_TO_STORE)).isEqualTo(10);
+        assertThat(config.get(GossipKeys.MAX_PROPAGATION_BURST_LATENCY)).isEqualTo(Duration.ofMillis(10));
+        assertThat(config.get(GossipKeys.MAX_PROPAGATION_BURST_SIZE)).isEqualTo(10);
+        assertThat(config.get(GossipKeys.PROPAGATE_ITERATIONS)).isEqualTo(1);
+        assertThat(config.get(GossipKeys.PROPAGATE_PEER_NUM)).isEqualTo(3);
+        assertThat(config.get(GossipKeys.PULL_INTERVAL)).isEqualTo(Duration.ofSeconds(4));
+        assertThat(config.get(GossipKeys.PULL_PEER_NUM)).isEqualTo(3);
+        assertThat(config.get(GossipKeys.DIGEST_WAIT_TIME)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(config.get(GossipKeys.REQUEST_WAIT_TIME)).isEqualTo(Duration.ofMillis(1500));
+        assertThat(config.get(GossipKeys.RESPONSE_WAIT_TIME)).isEqualTo(Duration.ofSeconds(2));
         assertThat(config.blockLife()).isEqualTo(Duration.ofSeconds(400));
         assertThat(config.unjoinedStateInfoLife()).isEqualTo(Duration.ofSeconds(400));
         assertThat(config.leadershipLife()).isEqualTo(Duration.ofSeconds(100));
         assertThat(config.stateInfoSweepInterval()).isEqualTo(Duration.ofSeconds(20));
     }
 
-    private static PullConfig pull(Duration interval, int peers) {
+    private static SettingValues pull(Duration interval, int peers) {
         Duration wait = Duration.ofSeconds(1);
-        return new PullConfig(interval, peers, wait, wait, wait);
+        return SettingValues.DEFAULTS
+                .with(GossipKeys.PULL_INTERVAL, interval)
+                .with(GossipKeys.PULL_PEER_NUM, peers)
+                .with(GossipKeys.DIGEST_WAIT_TIME, wait)
+                .with(GossipKeys.REQUEST_WAIT_TIME, wait)
+                .with(GossipKeys.RESPONSE_WAIT_TIME, wait);
     }
 
     @Test
@@ -39,14 +47,12 @@ class GossipConfigTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("peer.gossip.pullPeerNum is 0");
         assertThatThrownBy(() -> pull(Duration.ZERO, 3)).hasMessageContaining("peer.gossip.pullInterval");
-        assertThatThrownBy(() -> new GossipConfig(
-                        GossipConfig.defaults().push(),
-                        GossipConfig.defaults().pull(),
-                        Duration.ofSeconds(4),
-                        Duration.ofSeconds(-4),
-                        Duration.ofSeconds(5),
-                        Duration.ofSeconds(10),
-                        10))
+        assertThatThrownBy(() -> new GossipConfig(SettingValues.DEFAULTS
+                        .with(ChannelKeys.REQUEST_STATE_INFO_INTERVAL, Duration.ofSeconds(4))
+                        .with(ChannelKeys.PUBLISH_STATE_INFO_INTERVAL, Duration.ofSeconds(-4))
+                        .with(ChannelKeys.MEMBERSHIP_TRACKER_INTERVAL, Duration.ofSeconds(5))
+                        .with(ElectionKeys.LEADER_ALIVE_THRESHOLD, Duration.ofSeconds(10))
+                        .with(ChannelKeys.MAX_BLOCK_COUNT_TO_STORE, 10)))
                 .hasMessageContaining("peer.gossip.publishStateInfoInterval");
     }
 }

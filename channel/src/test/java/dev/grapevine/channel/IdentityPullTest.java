@@ -10,6 +10,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ class IdentityPullTest {
                 organisation,
                 name,
                 external,
-                GossipConfig.defaults(),
+                new GossipConfig(SettingValues.DEFAULTS),
                 new ModelledCrypto(organisation).join(CHANNEL, ORG1, ORG2, ORG3));
     }
 

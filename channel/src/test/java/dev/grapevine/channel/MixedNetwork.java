@@ -9,6 +9,7 @@ import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,8 @@ final class MixedNetwork {
 
     FakePeer add(String name, int revision) {
         network.revision = revision;
-        FakePeer peer = network.peer(ORG, name, GossipConfig.defaults(), new ModelledCrypto(ORG).join(CHANNEL, ORG));
+        FakePeer peer = network.peer(
+                ORG, name, new GossipConfig(SettingValues.DEFAULTS), new ModelledCrypto(ORG).join(CHANNEL, ORG));
         GossipChannel channel = peer.join(CHANNEL, ORG);
         channel.onBlock((block, from) -> {
             peer.delivered.add(block);

@@ -13,6 +13,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.settings.SettingValues;
 import org.hyperledger.fabric.protos.gossip.Empty;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.Tag;
@@ -50,7 +51,10 @@ class RoutedExtensionsTest {
 
     private FakePeer peer(MspId organisation, String name) {
         return network.peer(
-                organisation, name, GossipConfig.defaults(), new ModelledCrypto(organisation).join(CHANNEL, ORG));
+                organisation,
+                name,
+                new GossipConfig(SettingValues.DEFAULTS),
+                new ModelledCrypto(organisation).join(CHANNEL, ORG));
     }
 
     private static SignedGossipMessage carrying(Tag tag, ByteString extension) {

@@ -11,6 +11,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -35,7 +36,8 @@ class RouterPropertiesTest {
     }
 
     private FakePeer peer(String name) {
-        return network.peer(ORG1, name, GossipConfig.defaults(), new ModelledCrypto(ORG1).join(CHANNEL, ORG1));
+        return network.peer(
+                ORG1, name, new GossipConfig(SettingValues.DEFAULTS), new ModelledCrypto(ORG1).join(CHANNEL, ORG1));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,7 @@ class RouterTest {
         return network.peer(
                 organisation,
                 name,
-                GossipConfig.defaults(),
+                new GossipConfig(SettingValues.DEFAULTS),
                 new ModelledCrypto(organisation).join(CHANNEL, ORG1, ORG2));
     }
 

@@ -10,6 +10,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.TagLegality;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -74,7 +75,7 @@ class SpreadingTest {
 
     @Test
     void blocksReachEverybodyByPullAlone() {
-        given(8, GossipConfig.defaults());
+        given(8, new GossipConfig(SettingValues.DEFAULTS));
         network.passes = (receiver, message) -> message.type() != ContentCase.DATA_MSG;
 
         leaderGossips(1, 8);
@@ -89,7 +90,7 @@ class SpreadingTest {
     /** A Go peer may have state transfer switched off, and the pull is then its only way to these blocks. */
     @Test
     void theOnlyFollowerPullsTheBlocksThatCameWhileItWasDown() {
-        given(2, GossipConfig.defaults());
+        given(2, new GossipConfig(SettingValues.DEFAULTS));
         FakePeer follower = peers.get(1);
         peers.get(0).membership.dies(follower.id());
 
@@ -102,7 +103,7 @@ class SpreadingTest {
 
     @Test
     void everyPeerVerifiesEveryBlockOnceAndDeliversItOnce() {
-        given(6, GossipConfig.defaults());
+        given(6, new GossipConfig(SettingValues.DEFAULTS));
         int already = peers.get(1).crypto.blocksVerified;
 
         leaderGossips(1, 8);
@@ -116,7 +117,7 @@ class SpreadingTest {
 
     @Test
     void aSenderDoesNotGetItsOwnBlockBack() {
-        given(2, GossipConfig.defaults());
+        given(2, new GossipConfig(SettingValues.DEFAULTS));
 
         leaderGossips(1, 3);
         network.settle();
@@ -129,7 +130,7 @@ class SpreadingTest {
 
     @Test
     void forwardsTheVeryBytesThatCameIn() {
-        given(3, GossipConfig.defaults());
+        given(3, new GossipConfig(SettingValues.DEFAULTS));
 
         leaderGossips(1, 2);
         network.settle();
@@ -144,9 +145,9 @@ class SpreadingTest {
 
     @Test
     void blocksAndLeadershipNeverLeaveTheOrganisation() {
-        FakePeer foreign = add(ORG2, "foreign", GossipConfig.defaults());
+        FakePeer foreign = add(ORG2, "foreign", new GossipConfig(SettingValues.DEFAULTS));
         peers.remove(foreign);
-        given(3, GossipConfig.defaults());
+        given(3, new GossipConfig(SettingValues.DEFAULTS));
 
         leaderGossips(1, 3);
         peers.get(0).channel(CHANNEL).gossipLeadership(Messages.leadership(CHANNEL, peers.get(0).identity, 1));
@@ -163,7 +164,7 @@ class SpreadingTest {
 
     @Test
     void leadershipMessagesReachAllOfTheOrganisationAndAreNotRelayed() {
-        given(8, GossipConfig.defaults());
+        given(8, new GossipConfig(SettingValues.DEFAULTS));
         List<SignedGossipMessage> heard = new ArrayList<>();
         peers.forEach(peer -> peer.channel(CHANNEL).onLeadership(heard::add));
 
@@ -177,7 +178,7 @@ class SpreadingTest {
 
     @Test
     void anIdleChannelSendsNoBlocksAndNoLeadership() {
-        given(3, GossipConfig.defaults());
+        given(3, new GossipConfig(SettingValues.DEFAULTS));
         network.sent.clear();
 
         network.runFor(Duration.ofSeconds(20));

@@ -6,6 +6,7 @@ import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
@@ -24,7 +25,7 @@ abstract class StateInfoFixture {
                 organisation,
                 name,
                 external,
-                GossipConfig.defaults(),
+                new GossipConfig(SettingValues.DEFAULTS),
                 new ModelledCrypto(organisation).join(CHANNEL, ORG1, ORG2));
     }
 

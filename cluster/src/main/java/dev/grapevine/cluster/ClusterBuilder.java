@@ -18,10 +18,13 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -185,15 +188,14 @@ public final class ClusterBuilder {
     MemberSettings settings() {
         MemberSettings chosen =
                 settings == null ? MemberSettings.of(address.advertised().toString()) : settings;
-        DiscoveryConfig discovery = chosen.discovery().withCertificateAlwaysPublished();
-        if (pace == null) {
-            return chosen.withDiscovery(discovery);
-        }
-        if (settingsChooseDetection) {
+        if (pace != null && settingsChooseDetection) {
             throw new IllegalArgumentException(
                     "both pace(...) and the file of settings(...) configure the failure detection; remove the call of pace, or the file's keys below peer.gossip.liveness");
         }
-        return chosen.withDiscovery(discovery.withDetection(FailureDetection.swim(pace)));
+        SettingValues values =
+                chosen.values().with(MembershipKeys.PUBLISH_CERT_PERIOD, Duration.ofNanos(Long.MAX_VALUE));
+        FailureDetection detection = pace == null ? chosen.discovery().detection() : FailureDetection.swim(pace);
+        return new MemberSettings(new DiscoveryConfig(values, detection), chosen.writers());
     }
 
     /** Takes the member's signing key from outside its MSP directory, such as from an HSM. */

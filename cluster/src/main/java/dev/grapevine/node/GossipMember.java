@@ -22,6 +22,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,7 @@ public class GossipMember implements AutoCloseable {
      * @param resources the threads that the members of this process share. The caller closes them
      * @param meters receives the metrics; {@link Meters#NONE} discards them
      */
+    @Internal
     public static GossipMember create(
             NodeOptions options, MemberSettings settings, NodeResources resources, Meters meters) {
         return new GossipMember(new NodeRuntime<>(
@@ -116,7 +118,7 @@ public class GossipMember implements AutoCloseable {
     /** Whether this node advertises a host name, or has it in its TLS certificate. */
     final boolean isNamed(String host) {
         DiscoveryConfig advertised = runtime.settings().discovery();
-        return Stream.of(advertised.endpoint(), advertised.externalEndpoint())
+        return Stream.of(advertised.get(MembershipKeys.ENDPOINT), advertised.get(MembershipKeys.EXTERNAL_ENDPOINT))
                         .flatMap(address -> Endpoint.parse(address).accepted().stream())
                         .anyMatch(endpoint -> endpoint.host().equalsIgnoreCase(host))
                 || runtime.options()

@@ -64,7 +64,7 @@ public class Member {
                 ports.crypto(), ports.self(), MAX_IDENTITIES, ports.scheduler().wallTime());
         names = new MemberNames(identities, ports.scheduler());
         comm = new GossipComm(
-                settings.comm(),
+                settings.values(),
                 ports.transport(),
                 ports.self(),
                 identities,
@@ -89,7 +89,7 @@ public class Member {
                 (message, from) -> gossip().push(message, from),
                 ports.incarnations(),
                 ports.snapshots());
-        gossip = new GossipNode(discovery.ports(), settings.push(), settings.pull(), discovery::handle);
+        gossip = new GossipNode(discovery.ports(), settings.values(), discovery::handle);
         messages = new Messages(discovery.ports());
         discovery.membership().addListener(messages);
         gossip.handOn(Extensions.Subject.PROGRAMS, messages::receive);

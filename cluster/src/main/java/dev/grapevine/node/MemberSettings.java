@@ -1,28 +1,19 @@
 package dev.grapevine.node;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.data.WriteRules;
 import dev.grapevine.discovery.DiscoveryConfig;
-import dev.grapevine.gossip.pull.PullConfig;
-import dev.grapevine.gossip.push.PushConfig;
-import dev.grapevine.proto.api.Internal;
-import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
+import java.util.List;
 
-/**
- * The settings of a member without channels.
- *
- * @param comm the connections between members
- * @param discovery membership and failure detection
- * @param push the settings of pushes
- * @param pull the settings of pulls
- * @param writers the write policies of shared data
- */
-@PublicApi
-public record MemberSettings(
-        CommConfig comm, DiscoveryConfig discovery, PushConfig push, PullConfig pull, WriteRules writers) {
-
-    @Internal
-    public MemberSettings {}
+/** The keys of a member without channels, with the failure detector and the write policies that follow from them. */
+public record MemberSettings(DiscoveryConfig discovery, WriteRules writers) {
+    /** Throws an {@link IllegalArgumentException} that names an invalid key. */
+    public static MemberSettings of(SettingValues values) {
+        return new MemberSettings(
+                DiscoveryConfig.of(values), WriteRules.parse(values.get(ExtensionKeys.SHARED_DATA_WRITERS)));
+    }
 
     /**
      * Returns the defaults.
@@ -31,21 +22,12 @@ public record MemberSettings(
      * @param bootstrap the addresses of members to dial at startup
      */
     public static MemberSettings of(String endpoint, String... bootstrap) {
-        return new MemberSettings(
-                CommConfig.defaults(),
-                DiscoveryConfig.defaults(endpoint).withBootstrap(bootstrap),
-                PushConfig.defaults(),
-                PullConfig.defaults(),
-                WriteRules.NONE);
+        return of(SettingValues.DEFAULTS
+                .with(MembershipKeys.ENDPOINT, endpoint)
+                .with(MembershipKeys.BOOTSTRAP, List.of(bootstrap)));
     }
 
-    /** Returns a copy with other settings for membership. */
-    public MemberSettings withDiscovery(DiscoveryConfig changed) {
-        return new MemberSettings(comm, changed, push, pull, writers);
-    }
-
-    /** Returns a copy with other write policies. */
-    public MemberSettings withWriters(WriteRules changed) {
-        return new MemberSettings(comm, discovery, push, pull, changed);
+    public SettingValues values() {
+        return discovery.values();
     }
 }

@@ -1,6 +1,5 @@
 package dev.grapevine.node;
 
-import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.AdmissionLimits;
@@ -24,6 +23,8 @@ import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.EventLoop;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -192,11 +193,11 @@ final class NodeAssembly<P extends NodeParts> {
         return runtime.options()
                 .tls()
                 .map(tls -> GrpcTransport.secured(
-                        settings.comm(),
+                        settings.values(),
                         new TlsSettings(tls.server(), tls.client(), tls.clientAuthRequired(), tls.trust(List.of())),
                         resources.netty(),
                         loop))
-                .orElseGet(() -> GrpcTransport.withoutTls(settings.comm(), resources.netty(), loop));
+                .orElseGet(() -> GrpcTransport.withoutTls(settings.values(), resources.netty(), loop));
     }
 
     MemberPorts ports(GrpcTransport transport) {
@@ -215,9 +216,9 @@ final class NodeAssembly<P extends NodeParts> {
     }
 
     private AdmissionLimits admissionLimits() {
-        long wanted = settings.comm().transport().incompleteRequestBytes();
+        long wanted = settings.values().get(ConnectionKeys.INCOMPLETE_REQUEST_BYTES);
         AdmissionLimits limits = AdmissionLimits.ofProcess(wanted);
-        if (limits.bytes() < wanted && wanted != TransportConfig.DEFAULT_INCOMPLETE_REQUEST_BYTES) {
+        if (limits.bytes() < wanted && wanted != ConnectionKeys.INCOMPLETE_REQUEST_BYTES.defaultValue()) {
             log.warn(
                     "The heap is too small for peer.limits.incompleteRequestBytes: configured={} used={}",
                     wanted,
@@ -236,7 +237,7 @@ final class NodeAssembly<P extends NodeParts> {
                 runtime.options().identity().mspId(),
                 bound.getPort(),
                 host);
-        String advertised = settings.discovery().endpoint();
+        String advertised = settings.discovery().get(MembershipKeys.ENDPOINT);
         if (Endpoint.parse(advertised).value().isHiddenAt(bound)) {
             log.warn(
                     "Listening only on the loopback interface; set {} if other machines must connect: bound={} advertised={}",

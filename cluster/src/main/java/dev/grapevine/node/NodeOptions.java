@@ -21,15 +21,16 @@ import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.api.Internal;
-import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.settings.IdentityKeys;
+import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.PeerKeys;
 import dev.grapevine.proto.settings.TlsKeys;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,17 +41,13 @@ import java.util.stream.Stream;
  * @param listenAddress the {@code host:port} to bind; port 0 takes a free port
  * @param storage the directory for data that survives a restart
  */
-@PublicApi
 public record NodeOptions(
-        @Internal Msp msp,
-        @Internal X509SigningIdentity identity,
-        @Internal SignatureProvider provider,
-        @Internal Optional<Tls> tls,
+        Msp msp,
+        X509SigningIdentity identity,
+        SignatureProvider provider,
+        Optional<Tls> tls,
         String listenAddress,
         Path storage) {
-
-    @Internal
-    public NodeOptions {}
 
     /**
      * How connections are secured.
@@ -61,7 +58,6 @@ public record NodeOptions(
      * @param clientRoots PEM certificates of further authorities of those who dial it
      * @param anywhere whether the certificates of those it dials may name any host
      */
-    @Internal
     public record Tls(
             TlsCredentials server,
             TlsCredentials client,
@@ -99,7 +95,6 @@ public record NodeOptions(
      * @throws IllegalArgumentException if its identity is not a peer's, or that or a TLS file cannot be used, saying why
      * @throws UncheckedIOException if a file cannot be read
      */
-    @Internal
     public static NodeOptions of(NodeConfiguration configuration) {
         NodeOptions node = of(
                 configuration.mspConfigPath(),
@@ -116,11 +111,10 @@ public record NodeOptions(
      *
      * @throws IllegalArgumentException if the reading has an error, or a file cannot be used
      */
-    @Internal
     public static NodeOptions of(Settings keys) {
         Path mspDirectory = NodeConfiguration.mspDirectory(keys);
         MspId mspId = NodeConfiguration.mspId(keys);
-        KeySource source = BccspReader.readOrKeep(keys, KeySource.MSP_DIRECTORY);
+        KeySource source = BccspReader.read(keys);
         Optional<TlsConfiguration> tls = TlsConfiguration.ofPeer(keys);
         String address = NodeConfiguration.listenAddress(keys);
         Path storage = keys.get(PeerKeys.FILE_SYSTEM_PATH);
@@ -200,28 +194,29 @@ public record NodeOptions(
     }
 
     /**
-     * Applies changed keys, and loads the files that they name.
+     * Takes the address and the directory from a reading, and loads the identity or the TLS files again if one of their
+     * keys is among the changed ones.
      *
      * @throws IllegalArgumentException if the reading has an error, or a file cannot be used
      */
-    @Internal
-    public NodeOptions with(Settings changes, KeySource keys) {
-        String address =
-                changes.changes(PeerKeys.LISTEN_ADDRESS) ? NodeConfiguration.listenAddress(changes) : listenAddress;
-        Path data = changes.getOrKeep(PeerKeys.FILE_SYSTEM_PATH, storage);
+    public NodeOptions with(Settings settings, Collection<Key<?>> changed, KeySource keys) {
+        String address = NodeConfiguration.listenAddress(settings);
+        Path data = settings.get(PeerKeys.FILE_SYSTEM_PATH);
         Optional<Tls> secured = tls;
         // The other keys may be set before TLS is chosen.
-        if (tls.isPresent() ? changes.changes(TlsKeys.SECTION) : changes.changes(TlsKeys.ENABLED)) {
-            Optional<TlsConfiguration> files = TlsConfiguration.ofPeer(changes);
-            KeyChanges.requireValid(changes);
+        if (tls.isPresent()
+                ? !Collections.disjoint(changed, TlsKeys.SECTION.keys())
+                : changed.contains(TlsKeys.ENABLED)) {
+            Optional<TlsConfiguration> files = TlsConfiguration.ofPeer(settings);
+            KeyChanges.requireValid(settings);
             secured = files.map(NodeOptions::load);
         }
-        if (!changes.changes(IdentityKeys.SECTION)) {
+        if (Collections.disjoint(changed, IdentityKeys.SECTION.keys())) {
             return new NodeOptions(msp, identity, provider, secured, address, data);
         }
-        Path mspDirectory = NodeConfiguration.mspDirectory(changes);
-        MspId mspId = NodeConfiguration.mspId(changes);
-        KeyChanges.requireValid(changes);
+        Path mspDirectory = NodeConfiguration.mspDirectory(settings);
+        MspId mspId = NodeConfiguration.mspId(settings);
+        KeyChanges.requireValid(settings);
         return requirePeer(of(mspDirectory, mspId, keys, secured, address, data), mspDirectory);
     }
 
@@ -231,7 +226,6 @@ public record NodeOptions(
     }
 
     /** Returns the same certificates with their CAs. */
-    @Internal
     public List<WatchedCertificate> chains() {
         List<WatchedCertificate> all = new ArrayList<>();
         all.add(WatchedCertificate.ofEnrollment(msp, identity.identity()));

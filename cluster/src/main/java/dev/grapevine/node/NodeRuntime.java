@@ -13,6 +13,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.health.Severity;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.time.Clock;
@@ -83,7 +84,7 @@ public final class NodeRuntime<P extends NodeParts> {
         this.assembly = assembly;
         BrokenInvariants invariants = new BrokenInvariants(Clock.systemUTC(), meters);
         this.loop = new EventLoop(
-                "grapevine-" + settings.discovery().endpoint(),
+                "grapevine-" + settings.discovery().get(MembershipKeys.ENDPOINT),
                 resources.workers(),
                 invariants.andThen(resources::failed));
         this.calls = new LoopCalls(loop);

@@ -13,6 +13,7 @@ import dev.grapevine.node.data.SharedMap;
 import dev.grapevine.node.data.Write;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,7 +60,8 @@ class ClusterStartTest {
     void aMemberPublishesItsCertificateForAsLongAsItRuns() {
         ClusterBuilder builder = Cluster.of(Path.of("unused"), "localhost:7946");
 
-        assertThat(builder.settings().discovery().publishCertPeriod()).isGreaterThan(Duration.ofDays(36_500));
+        assertThat(builder.settings().discovery().get(MembershipKeys.PUBLISH_CERT_PERIOD))
+                .isGreaterThan(Duration.ofDays(36_500));
     }
 
     @Test
@@ -160,7 +162,7 @@ class ClusterStartTest {
         MemberSettings merged = pacedWith("aliveTimeInterval: 7s").settings();
 
         assertThat(merged.discovery().detection()).isEqualTo(FailureDetection.swim(LivenessConfig.wan()));
-        assertThat(merged.discovery().aliveTimeInterval()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(merged.discovery().get(MembershipKeys.ALIVE_TIME_INTERVAL)).isEqualTo(Duration.ofSeconds(7));
     }
 
     @ParameterizedTest

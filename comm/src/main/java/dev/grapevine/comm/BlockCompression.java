@@ -3,6 +3,8 @@ package dev.grapevine.comm;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.compression.CompressedFrame;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Workers;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -46,10 +48,10 @@ final class BlockCompression {
 
     private int waitingBytes;
 
-    BlockCompression(CommConfig config, Workers workers) {
+    BlockCompression(SettingValues config, Workers workers) {
         this.workers = workers;
-        this.receives = config.extensions();
-        this.sends = config.extensions() && config.compressBlocks();
+        this.receives = config.get(ExtensionKeys.EXTENSIONS);
+        this.sends = config.get(ExtensionKeys.EXTENSIONS) && config.get(ExtensionKeys.COMPRESS_BLOCKS);
     }
 
     /** The handshake decides, because the membership may still describe the peer that ran at that address before. */

@@ -3,6 +3,8 @@ package dev.grapevine.comm;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
@@ -33,7 +35,7 @@ final class DialTable {
     }
 
     private final Map<String, Dial> dials = new LinkedHashMap<>();
-    private final CommConfig config;
+    private final SettingValues config;
     private final Dialer dialer;
     private final ClaimedAddresses addresses;
     private final Scheduler scheduler;
@@ -42,7 +44,7 @@ final class DialTable {
     private final Owner owner;
 
     DialTable(
-            CommConfig config,
+            SettingValues config,
             Dialer dialer,
             ClaimedAddresses addresses,
             Scheduler scheduler,
@@ -127,7 +129,8 @@ final class DialTable {
 
     /** Connecting, the ping and the handshake have their time-outs; twice that is for ever. */
     private long latestEnd() {
-        Duration longest = config.dialTimeout().plus(config.connTimeout().multipliedBy(1 + Dialer.MOST_PATIENCE));
+        Duration longest = config.get(ConnectionKeys.DIAL_TIMEOUT)
+                .plus(config.get(ConnectionKeys.CONN_TIMEOUT).multipliedBy(1 + Dialer.MOST_PATIENCE));
         return scheduler.nanoTime() + longest.multipliedBy(2).toNanos();
     }
 

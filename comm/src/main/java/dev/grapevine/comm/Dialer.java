@@ -5,6 +5,8 @@ import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Call;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +20,7 @@ final class Dialer {
     static final int MOST_PATIENCE = 4;
 
     private final Transport transport;
-    private final CommConfig config;
+    private final SettingValues config;
     private final Handshake.Terms terms;
     private final IdentityStore identities;
     /**
@@ -27,7 +29,7 @@ final class Dialer {
      */
     private final Map<String, Integer> patience = BoundedMap.ofLastPut(CommLimits.DIALS);
 
-    Dialer(Transport transport, CommConfig config, Handshake.Terms terms) {
+    Dialer(Transport transport, SettingValues config, Handshake.Terms terms) {
         this.transport = transport;
         this.config = config;
         this.terms = terms;
@@ -35,7 +37,13 @@ final class Dialer {
     }
 
     void ping(RemotePeer peer, Consumer<Verdict<Boolean>> done) {
-        ask(answer -> transport.ping(peer.endpoint(), config.dialTimeout(), config.connTimeout(), answer), done);
+        ask(
+                answer -> transport.ping(
+                        peer.endpoint(),
+                        config.get(ConnectionKeys.DIAL_TIMEOUT),
+                        config.get(ConnectionKeys.CONN_TIMEOUT),
+                        answer),
+                done);
     }
 
     private <T> void ask(Consumer<Consumer<Verdict<T>>> question, Consumer<Verdict<T>> done) {
@@ -49,7 +57,11 @@ final class Dialer {
     /** Up to a finished handshake; whoever is given a stream must take it over or end it. */
     void connect(RemotePeer peer, boolean probe, Consumer<Verdict<AuthenticatedStream>> done) {
         this.<FrameStream>ask(
-                answer -> transport.dial(peer.endpoint(), config.dialTimeout(), config.connTimeout(), answer),
+                answer -> transport.dial(
+                        peer.endpoint(),
+                        config.get(ConnectionKeys.DIAL_TIMEOUT),
+                        config.get(ConnectionKeys.CONN_TIMEOUT),
+                        answer),
                 stream -> {
                     if (stream.isAccepted()) {
                         shakeHands(peer.endpoint(), stream.value(), probe, done);
@@ -62,7 +74,7 @@ final class Dialer {
     private void shakeHands(
             String endpoint, FrameStream stream, boolean probe, Consumer<Verdict<AuthenticatedStream>> done) {
         int multiple = patience.getOrDefault(endpoint, 1);
-        Duration timeout = config.connTimeout().multipliedBy(multiple);
+        Duration timeout = config.get(ConnectionKeys.CONN_TIMEOUT).multipliedBy(multiple);
         Handshake.begin(terms, new GuardedStream(stream, terms.scheduler()), probe, timeout, proven -> {
             if (!proven.isAccepted() && proven.rejection().reason().equals(Handshake.TIMED_OUT)) {
                 patience.put(endpoint, Math.min(MOST_PATIENCE, 2 * multiple));

@@ -1,5 +1,8 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
+
 /**
  * Reads one link's frames one at a time: the next is asked for only when the loop has taken the last and what is in work
  * stays within {@code peer.gossip.recvBuffSize} messages and the byte budgets of link and node. Beyond that the pressure
@@ -15,9 +18,9 @@ final class FrameIntake {
     private boolean asked;
     private boolean closed;
 
-    FrameIntake(FrameStream stream, CommConfig config, ReceiveBudget node) {
+    FrameIntake(FrameStream stream, SettingValues config, ReceiveBudget node) {
         this.stream = stream;
-        this.maxMessages = config.recvBuffSize();
+        this.maxMessages = config.get(ConnectionKeys.RECV_BUFF_SIZE);
         this.node = node;
     }
 

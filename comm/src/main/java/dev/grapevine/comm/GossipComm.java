@@ -9,6 +9,9 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
 import java.time.Duration;
@@ -28,7 +31,7 @@ public final class GossipComm implements Comm {
     /** A link that lives shorter than this was probably killed by a race of two dials. */
     private static final Duration QUICK_END = Duration.ofSeconds(1);
 
-    private final CommConfig config;
+    private final SettingValues config;
     private final Transport transport;
     private final PkiId self;
     private final Scheduler scheduler;
@@ -61,7 +64,7 @@ public final class GossipComm implements Comm {
      * @param workers verify signatures
      */
     public GossipComm(
-            CommConfig config,
+            SettingValues config,
             Transport transport,
             SigningIdentity self,
             IdentityStore identities,
@@ -81,23 +84,30 @@ public final class GossipComm implements Comm {
         this.compression = new BlockCompression(config, workers);
         Handshake.Terms terms = new Handshake.Terms(
                 this.self,
-                new OwnIntroduction(self, scheduler, config.extensions()),
+                new OwnIntroduction(self, scheduler, config.get(ExtensionKeys.EXTENSIONS)),
                 identities,
                 scheduler,
                 workers,
                 new SerialQueue(),
                 CommLimits.HANDSHAKE_BYTES,
-                config.connTimeout());
+                config.get(ConnectionKeys.CONN_TIMEOUT));
         this.dialer = new Dialer(transport, config, terms);
         this.addresses = new ClaimedAddresses(identities, scheduler);
         this.dials = new DialTable(config, dialer, addresses, scheduler, sendBudget, counters, new DialEvents());
-        this.links = new LinkTable(new LinkTieBreak(this.self, config.extensions(), config.simultaneous()), scheduler);
+        this.links = new LinkTable(
+                new LinkTieBreak(
+                        this.self,
+                        config.get(ExtensionKeys.EXTENSIONS),
+                        config.get(ConnectionKeys.DIAL_TIMEOUT).plus(config.get(ConnectionKeys.CONN_TIMEOUT))),
+                scheduler);
         this.probes = new PeerProbes(dialer, addresses, dials, links, scheduler);
         DialBack dialBack = new DialBack(self.mspId(), scheduler, probes::find);
         this.halfOpen = new HalfOpenStreams(
                 terms,
                 rejections,
-                config.extensions() ? dialBack::serve : probe -> probe.stream().close(),
+                config.get(ExtensionKeys.EXTENSIONS)
+                        ? dialBack::serve
+                        : probe -> probe.stream().close(),
                 this::established);
         this.acknowledgements = new Acknowledgements(scheduler);
     }

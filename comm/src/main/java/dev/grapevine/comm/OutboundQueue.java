@@ -3,6 +3,8 @@ package dev.grapevine.comm;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,12 +35,13 @@ final class OutboundQueue {
     private int inTransit;
 
     /** @param budget that the bulk lanes of all links share */
-    OutboundQueue(CommConfig config, SendBudget budget, CommCounters counters) {
+    OutboundQueue(SettingValues config, SendBudget budget, CommCounters counters) {
         this.budget = budget;
-        this.control = new DropTailQueue(config.sendBuffSize(), CommLimits.CONTROL_LANE_BYTES, false);
-        this.pushes = new DropTailQueue(config.sendBuffSize(), CommLimits.BULK_LANE_BYTES, false);
-        this.bulk = new DropTailQueue(config.sendBuffSize(), CommLimits.BULK_LANE_BYTES, true);
-        this.maxMessageBytes = config.transport().maxMessageBytes();
+        this.control =
+                new DropTailQueue(config.get(ConnectionKeys.SEND_BUFF_SIZE), CommLimits.CONTROL_LANE_BYTES, false);
+        this.pushes = new DropTailQueue(config.get(ConnectionKeys.SEND_BUFF_SIZE), CommLimits.BULK_LANE_BYTES, false);
+        this.bulk = new DropTailQueue(config.get(ConnectionKeys.SEND_BUFF_SIZE), CommLimits.BULK_LANE_BYTES, true);
+        this.maxMessageBytes = config.get(ConnectionKeys.MAX_RECV_MSG_SIZE);
         this.counters = counters;
     }
 

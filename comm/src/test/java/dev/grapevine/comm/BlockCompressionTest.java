@@ -12,6 +12,8 @@ import dev.grapevine.proto.compression.CompressedBytes;
 import dev.grapevine.proto.compression.CompressedFrame;
 import dev.grapevine.proto.extension.CapabilityMark;
 import dev.grapevine.proto.extension.Route;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Workers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -144,8 +146,10 @@ class BlockCompressionTest {
 
     @Test
     void aPeerWithoutCompressionOrExtensionsSendsPlainBlocks() {
-        for (CommConfig config : List.of(world.config.withCompressBlocks(false), world.config.withExtensions(false))) {
-            World.Node relay = world.node("relay" + config.extensions(), World.ORG1, config);
+        for (SettingValues config : List.of(
+                world.config.with(ExtensionKeys.COMPRESS_BLOCKS, false),
+                world.config.with(ExtensionKeys.EXTENSIONS, false))) {
+            World.Node relay = world.node("relay" + config.get(ExtensionKeys.EXTENSIONS), World.ORG1, config);
             link(relay, Capability.REVISION);
 
             relayThrough(relay);

@@ -3,6 +3,9 @@ package dev.grapevine.comm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -11,22 +14,32 @@ class CommConfigTest {
 
     @Test
     void hasFabricsDefaults() {
-        CommConfig config = CommConfig.defaults();
+        SettingValues config = SettingValues.DEFAULTS;
 
-        assertThat(config.dialTimeout()).isEqualTo(Duration.ofSeconds(3));
-        assertThat(config.connTimeout()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(config.recvBuffSize()).isEqualTo(20);
-        assertThat(config.transport().maxMessageBytes()).isEqualTo(104_857_600);
-        assertThat(config.transport().clientKeepAlive()).isEqualTo(Duration.ofSeconds(60));
-        assertThat(config.transport().serverKeepAlive()).isEqualTo(Duration.ofHours(2));
+        assertThat(config.get(ConnectionKeys.DIAL_TIMEOUT)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(config.get(ConnectionKeys.CONN_TIMEOUT)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(config.get(ConnectionKeys.RECV_BUFF_SIZE)).isEqualTo(20);
+        assertThat(config.get(ConnectionKeys.MAX_RECV_MSG_SIZE)).isEqualTo(104_857_600);
+        assertThat(config.get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL)).isEqualTo(Duration.ofSeconds(60));
+        assertThat(config.get(ConnectionKeys.KEEPALIVE_INTERVAL)).isEqualTo(Duration.ofHours(2));
     }
 
     @Test
     void namesTheKeyThatIsWrong() {
-        assertThatThrownBy(() -> new CommConfig(Duration.ZERO, SECOND, 20, 200, true, TransportConfig.defaults()))
+        assertThatThrownBy(() -> SettingValues.DEFAULTS
+                        .with(ConnectionKeys.DIAL_TIMEOUT, Duration.ZERO)
+                        .with(ConnectionKeys.CONN_TIMEOUT, SECOND)
+                        .with(ConnectionKeys.RECV_BUFF_SIZE, 20)
+                        .with(ConnectionKeys.SEND_BUFF_SIZE, 200)
+                        .with(ExtensionKeys.EXTENSIONS, true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("peer.gossip.dialTimeout");
-        assertThatThrownBy(() -> new CommConfig(SECOND, SECOND, 20, 0, true, TransportConfig.defaults()))
+        assertThatThrownBy(() -> SettingValues.DEFAULTS
+                        .with(ConnectionKeys.DIAL_TIMEOUT, SECOND)
+                        .with(ConnectionKeys.CONN_TIMEOUT, SECOND)
+                        .with(ConnectionKeys.RECV_BUFF_SIZE, 20)
+                        .with(ConnectionKeys.SEND_BUFF_SIZE, 0)
+                        .with(ExtensionKeys.EXTENSIONS, true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("peer.gossip.sendBuffSize is 0; it must be at least 1");
     }

@@ -9,6 +9,7 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ class HandshakeTest {
 
     @Test
     void givesBothSidesTheProvenIdentityOfTheOther() {
-        World.Node other = world.node("other", World.ORG2, CommConfig.defaults());
+        World.Node other = world.node("other", World.ORG2, SettingValues.DEFAULTS);
 
         node.linkWith(other);
 
@@ -331,7 +332,7 @@ class HandshakeTest {
         world.run(Duration.ofMillis(100));
         assertThat(node.rejected("too-many-half-open")).isEqualTo(2L * CommLimits.HALF_OPEN);
 
-        World.Node neighbour = world.node("neighbour", "stranger:7051", World.ORG1, CommConfig.defaults());
+        World.Node neighbour = world.node("neighbour", "stranger:7051", World.ORG1, SettingValues.DEFAULTS);
         neighbour.send(Messages.control(0), node);
         world.run(Duration.ofMillis(200));
 
@@ -340,7 +341,7 @@ class HandshakeTest {
 
     @Test
     void silentStreamsOfItsHostDoNotPushOutAPeerThatWaitsToBeExamined() {
-        World.Node peer = world.node("peer", "stranger:7051", World.ORG1, CommConfig.defaults());
+        World.Node peer = world.node("peer", "stranger:7051", World.ORG1, SettingValues.DEFAULTS);
         List<Runnable> work = new ArrayList<>();
         world.workers = usual -> new Workers() {
             @Override

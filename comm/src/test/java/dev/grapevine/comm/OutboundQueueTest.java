@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +24,7 @@ class OutboundQueueTest {
     private final List<String> resumed = new ArrayList<>();
 
     private OutboundQueue queueWith(Outgoing message) {
-        OutboundQueue queue = new OutboundQueue(CommConfig.defaults(), budget, new CommCounters(Meters.NONE));
+        OutboundQueue queue = new OutboundQueue(SettingValues.DEFAULTS, budget, new CommCounters(Meters.NONE));
         queue.add(message);
         return queue;
     }

@@ -2,6 +2,7 @@ package dev.grapevine.comm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.settings.SettingValues;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,6 @@ class ReceiveBudgetTest {
                     asked.incrementAndGet();
                     return null;
                 });
-        return new FrameIntake(stream, CommConfig.defaults(), node);
+        return new FrameIntake(stream, SettingValues.DEFAULTS, node);
     }
 }

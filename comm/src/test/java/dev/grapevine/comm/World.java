@@ -13,6 +13,9 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.proto.time.Workers;
 import java.time.Duration;
@@ -30,7 +33,7 @@ final class World {
     final VirtualTime time;
     final TestNetwork faults = new TestNetwork();
     final MemoryNetwork network = new MemoryNetwork(faults);
-    CommConfig config = CommConfig.defaults();
+    SettingValues config = SettingValues.DEFAULTS;
     /** A layer between the workers and the nodes made from now on. */
     UnaryOperator<Workers> workers = all -> all;
 
@@ -56,20 +59,22 @@ final class World {
 
     /** A peer that does not announce Grapevine's extensions, as a Go peer. */
     Node fabricLike(String name) {
-        return node(name, ORG1, config.withExtensions(false));
+        return node(name, ORG1, config.with(ExtensionKeys.EXTENSIONS, false));
     }
 
     /** Fabric's settings, but for the number of messages that may be in work from a link, and wait in a lane. */
-    static CommConfig buffering(int receive, int send) {
-        CommConfig usual = CommConfig.defaults();
-        return new CommConfig(usual.dialTimeout(), usual.connTimeout(), receive, send, true, usual.transport());
+    static SettingValues buffering(int receive, int send) {
+        return SettingValues.DEFAULTS
+                .with(ConnectionKeys.RECV_BUFF_SIZE, receive)
+                .with(ConnectionKeys.SEND_BUFF_SIZE, send)
+                .with(ExtensionKeys.EXTENSIONS, true);
     }
 
-    Node node(String name, MspId org, CommConfig nodeConfig) {
+    Node node(String name, MspId org, SettingValues nodeConfig) {
         return node(name, name + ":7051", org, nodeConfig);
     }
 
-    Node node(String name, String address, MspId org, CommConfig nodeConfig) {
+    Node node(String name, String address, MspId org, SettingValues nodeConfig) {
         Node.Place place = (where, loop) -> network.newTransport(where, loop);
         return new Node(ModelledCrypto.identity(org, name), place, address, nodeConfig);
     }
@@ -160,7 +165,7 @@ final class World {
         final List<PkiId> switched = new ArrayList<>();
         Consumer<ReceivedMessage> reaction = message -> {};
 
-        Node(SigningIdentity identity, Place place, String address, CommConfig config) {
+        Node(SigningIdentity identity, Place place, String address, SettingValues config) {
             this.identity = identity;
             this.peer = new RemotePeer(address, identity.pkiId());
             this.crypto = new ModelledCrypto(identity.mspId()).join(new ChannelId("shared"), ORG1, ORG2);

@@ -9,6 +9,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
@@ -82,8 +83,9 @@ final class ConnectAttempt {
             Consumer<Optional<PkiId>> ended) {
         this.endpoint = endpoint;
         this.admitsForeigners = admitsForeigners;
-        this.maxAttempts = config.maxConnectionAttempts();
-        this.backoff = Backoff.doubling(FIRST_PAUSE, config.reconnectInterval()).withJitter(0.5);
+        this.maxAttempts = config.get(MembershipKeys.MAX_CONNECTION_ATTEMPTS);
+        this.backoff = Backoff.doubling(FIRST_PAUSE, config.get(MembershipKeys.RECONNECT_INTERVAL))
+                .withJitter(0.5);
         this.ports = ports;
         this.alarm = new Alarm(ports.scheduler());
         this.own = own;

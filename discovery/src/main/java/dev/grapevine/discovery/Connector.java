@@ -5,6 +5,7 @@ import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ public final class Connector implements MembershipListener {
 
     /** Connects to every bootstrap peer; they must be of our own organisation. */
     void connectToBootstrap() {
-        config.bootstrap().forEach(this::dial);
+        config.get(MembershipKeys.BOOTSTRAP).forEach(this::dial);
     }
 
     /** Connects to further peers of our own organisation, and gives up those that were named before. */
@@ -69,8 +70,8 @@ public final class Connector implements MembershipListener {
      * a node that has met another or is a seed itself, because all its seeds may be wrong.
      */
     List<String> silentSeeds() {
-        List<String> seeds =
-                Stream.concat(config.bootstrap().stream(), further.stream()).toList();
+        List<String> seeds = Stream.concat(config.get(MembershipKeys.BOOTSTRAP).stream(), further.stream())
+                .toList();
         boolean isInside =
                 hasMetSomebody || seeds.stream().anyMatch(seed -> isOurselves(seed) || reached.containsKey(seed));
         Stream<String> silent = seeds.stream().filter(seed -> {
@@ -155,10 +156,10 @@ public final class Connector implements MembershipListener {
     }
 
     private boolean isOurselves(String endpoint) {
-        int port = Endpoint.parse(config.endpoint()).value().port();
+        int port = Endpoint.parse(config.get(MembershipKeys.ENDPOINT)).value().port();
         return endpoint.equals("127.0.0.1:" + port)
                 || endpoint.equals("localhost:" + port)
-                || endpoint.equals(config.endpoint())
+                || endpoint.equals(config.get(MembershipKeys.ENDPOINT))
                 || endpoint.equals(own.member().endpoint());
     }
 
@@ -204,7 +205,7 @@ public final class Connector implements MembershipListener {
     }
 
     private boolean isSeed(String endpoint) {
-        return config.bootstrap().contains(endpoint) || further.contains(endpoint);
+        return config.get(MembershipKeys.BOOTSTRAP).contains(endpoint) || further.contains(endpoint);
     }
 
     private Stream<AnchorPeer> anchorsAt(String endpoint) {

@@ -1,6 +1,7 @@
 package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.PeriodicTasks;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.List;
@@ -36,8 +37,8 @@ public final class Dialling {
 
     void start(PeriodicTasks periodic) {
         Scheduler scheduler = members.ports.scheduler();
-        periodic.every(config.reconnectInterval(), reconnector::round);
-        periodic.every(config.reconnectInterval(), lost::round);
+        periodic.every(config.get(MembershipKeys.RECONNECT_INTERVAL), reconnector::round);
+        periodic.every(config.get(MembershipKeys.RECONNECT_INTERVAL), lost::round);
         periodic.every(
                 config.memory().dividedBy(SWEEPS_PER_MEMORY),
                 () -> table.sweep(config.memory(), connector::isLandmark, lost::add));

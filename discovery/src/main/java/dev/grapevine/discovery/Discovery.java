@@ -12,6 +12,9 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
@@ -116,11 +119,11 @@ public final class Discovery {
             failures.unreachable(peer);
         });
         ports.comm().onIdentitySwitch(this::replace);
-        if (config.extensions()) {
+        if (config.get(ExtensionKeys.EXTENSIONS)) {
             swim.start(config.probes());
         }
-        periodic.every(config.aliveTimeInterval(), this::heartbeat);
-        periodic.every(config.pullInterval(), this::sync);
+        periodic.every(config.get(MembershipKeys.ALIVE_TIME_INTERVAL), this::heartbeat);
+        periodic.every(config.get(GossipKeys.PULL_INTERVAL), this::sync);
         periodic.every(IDENTITY_USE, this::useIdentities);
         periodic.every(config.expirationCheckInterval(), failures::check);
         dialling.start(periodic);
@@ -166,7 +169,7 @@ public final class Discovery {
     }
 
     private void handle(Extension extension, ReceivedMessage received) {
-        if (!config.extensions()) {
+        if (!config.get(ExtensionKeys.EXTENSIONS)) {
             ports.reject(received.sender(), "unexpected-extension", "this peer has the protocol extensions disabled");
         } else if (extension.hasMembershipDigest()) {
             answerer.receive(extension.getMembershipDigest(), received);
@@ -212,7 +215,7 @@ public final class Discovery {
 
     /** Asks for what we do not know of the membership: plain peers for all they know, and a neighbour for what differs. */
     void sync() {
-        members.requests.ask(neighbourhood.plainPartners(any -> true, config.pullPeerNum()));
+        members.requests.ask(neighbourhood.plainPartners(any -> true, config.get(GossipKeys.PULL_PEER_NUM)));
         members.requests.askIfReplaced(swim.neighbours());
         digests.ask();
     }

@@ -1,9 +1,11 @@
 package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.liveness.LivenessConfig;
-import dev.grapevine.proto.api.Internal;
-import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.ValueSource;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Selects how the failure of a Grapevine peer is detected. All peers of a network need the same kind, because a peer
@@ -14,7 +16,6 @@ import dev.grapevine.proto.settings.ExtensionKeys;
  * @param phiThreshold the suspicion level at which {@link Kind#PHI} declares a peer dead; each further unit makes
  *     mistakes ten times rarer and detection slower
  */
-@PublicApi
 public record FailureDetection(Kind kind, LivenessConfig swim, double phiThreshold) {
     /** The values of {@code peer.gossip.liveness.detector}. */
     public enum Kind {
@@ -42,24 +43,32 @@ public record FailureDetection(Kind kind, LivenessConfig swim, double phiThresho
         }
     }
 
-    private static final int PHI = ExtensionKeys.LIVENESS_PHI_THRESHOLD.defaultValue();
-
-    static final FailureDetection DEFAULT = new FailureDetection(
-            Kind.named(ExtensionKeys.LIVENESS_DETECTOR.defaultValue()),
-            LivenessConfig.preset(ExtensionKeys.LIVENESS_PRESET.defaultValue()),
-            PHI);
-
     /** @throws IllegalArgumentException naming the key that is wrong */
-    @Internal
-    public FailureDetection {
-        if (!(phiThreshold > 0)) {
-            throw new IllegalArgumentException("peer.gossip.liveness.phiThreshold is " + phiThreshold
-                    + "; it must be greater than 0, and the default is " + PHI);
-        }
+    static FailureDetection of(ValueSource values) {
+        return new FailureDetection(
+                Kind.named(values.get(ExtensionKeys.LIVENESS_DETECTOR)),
+                timing(values),
+                values.get(ExtensionKeys.LIVENESS_PHI_THRESHOLD));
+    }
+
+    private static LivenessConfig timing(ValueSource values) {
+        LivenessConfig preset = LivenessConfig.preset(values.get(ExtensionKeys.LIVENESS_PRESET));
+        LivenessConfig probing = preset.withProbes(
+                ExtensionKeys.LIVENESS_PROBE_INTERVAL.name(),
+                chosen(values, ExtensionKeys.LIVENESS_PROBE_INTERVAL).orElse(preset.probeInterval()),
+                ExtensionKeys.LIVENESS_PROBE_TIMEOUT.name(),
+                chosen(values, ExtensionKeys.LIVENESS_PROBE_TIMEOUT).orElse(preset.probeTimeout()));
+        return chosen(values, ExtensionKeys.LIVENESS_SUSPICION_TIME)
+                .map(time -> probing.withSuspicionTime(ExtensionKeys.LIVENESS_SUSPICION_TIME.name(), time))
+                .orElse(probing);
+    }
+
+    private static Optional<Duration> chosen(ValueSource values, Key<Duration> key) {
+        return values.find(key).filter(time -> !time.isZero());
     }
 
     /** Selects SWIM with the given timing. */
     public static FailureDetection swim(LivenessConfig config) {
-        return new FailureDetection(Kind.SWIM, config, PHI);
+        return new FailureDetection(Kind.SWIM, config, ExtensionKeys.LIVENESS_PHI_THRESHOLD.defaultValue());
     }
 }

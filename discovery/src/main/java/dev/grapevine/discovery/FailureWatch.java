@@ -7,6 +7,8 @@ import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.discovery.liveness.TimeoutDetector;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Timestamp;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,11 +39,11 @@ final class FailureWatch {
         this.ports = ports;
         this.table = table;
         this.swim = swim;
-        this.plain = new TimeoutDetector(config.aliveExpirationTimeout());
+        this.plain = new TimeoutDetector(config.get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT));
         FailureDetection detection = config.detection();
         this.capable = detection.kind() == FailureDetection.Kind.PHI
-                ? new PhiAccrualDetector(config.aliveTimeInterval(), detection.phiThreshold())
-                : new TimeoutDetector(config.aliveExpirationTimeout());
+                ? new PhiAccrualDetector(config.get(MembershipKeys.ALIVE_TIME_INTERVAL), detection.phiThreshold())
+                : new TimeoutDetector(config.get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT));
     }
 
     void onDeparture(BiConsumer<NetworkMember, String> listener) {
@@ -49,7 +51,7 @@ final class FailureWatch {
     }
 
     void heard(Alive alive) {
-        boolean speaks = config.extensions() && alive.revision() > 0;
+        boolean speaks = config.get(ExtensionKeys.EXTENSIONS) && alive.revision() > 0;
         SilenceDetector silence = speaks ? capable : plain;
         (speaks ? plain : capable).forget(alive.pkiId());
         if (speaks && config.probes()) {

@@ -7,6 +7,7 @@ import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class KnownMembers implements Membership {
                 findings);
         this.verifier = new AliveVerifier(ports, swim::isSuspected);
         this.twins = new TwinWatch(ports.scheduler(), own, announce, sync);
-        listeners.add(new RingKeeper(config.extensions(), swim));
+        listeners.add(new RingKeeper(config.get(ExtensionKeys.EXTENSIONS), swim));
     }
 
     @Override

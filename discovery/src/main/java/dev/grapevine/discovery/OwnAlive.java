@@ -7,6 +7,8 @@ import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.SigningQueue;
@@ -63,7 +65,7 @@ final class OwnAlive {
         this.signing = new SigningQueue(scheduler, self);
         this.time = new Timestamp(incarnations.next(scheduler.wallNanos()), 0);
         this.newsTime = time;
-        this.metadata = ZoneLabel.addTo(ByteString.EMPTY, config.zone());
+        this.metadata = ZoneLabel.addTo(ByteString.EMPTY, config.get(MembershipKeys.ZONE));
     }
 
     PkiId pkiId() {
@@ -72,7 +74,11 @@ final class OwnAlive {
 
     NetworkMember member() {
         return new NetworkMember(
-                self.pkiId(), config.externalEndpoint(), config.endpoint(), metadata, config.revision());
+                self.pkiId(),
+                config.get(MembershipKeys.EXTERNAL_ENDPOINT),
+                config.get(MembershipKeys.ENDPOINT),
+                metadata,
+                config.revision());
     }
 
     /** Has a remote key sign the first message, so that there is one before anybody asks. */
@@ -112,7 +118,7 @@ final class OwnAlive {
                 .setTag(GossipMessage.Tag.EMPTY)
                 .setAliveMsg(content())
                 .build();
-        ByteString secret = SignedGossipMessage.secret(config.endpoint());
+        ByteString secret = SignedGossipMessage.secret(config.get(MembershipKeys.ENDPOINT));
         if (secretSignature == null || secretSignature.hasFailed()) {
             secretSignature = signing.sign(secret);
         }
@@ -128,7 +134,7 @@ final class OwnAlive {
     private AliveMessage content() {
         AliveMessage.Builder alive = AliveMessage.newBuilder()
                 .setMembership(Member.newBuilder()
-                        .setEndpoint(config.externalEndpoint())
+                        .setEndpoint(config.get(MembershipKeys.EXTERNAL_ENDPOINT))
                         .setMetadata(metadata)
                         .setPkiId(self.pkiId().bytes()))
                 .setTimestamp(time.toWire());
@@ -136,7 +142,7 @@ final class OwnAlive {
             alive.setIdentity(self.serialized());
         }
         long news = newsTime.equals(time) ? 0 : newsTime.sequence();
-        return (config.extensions() ? Capability.mark(alive, config.revision(), news) : alive).build();
+        return (config.get(ExtensionKeys.EXTENSIONS) ? Capability.mark(alive, config.revision(), news) : alive).build();
     }
 
     /**
@@ -146,7 +152,7 @@ final class OwnAlive {
     boolean isIntroducing() {
         return companySince == null
                 || scheduler.nanoTime() - companySince
-                        < config.publishCertPeriod().toNanos();
+                        < config.get(MembershipKeys.PUBLISH_CERT_PERIOD).toNanos();
     }
 
     /** Somebody is alive besides us. */
@@ -201,7 +207,8 @@ final class OwnAlive {
     }
 
     private boolean isRecent(long made) {
-        return scheduler.nanoTime() - made < config.aliveTimeInterval().toNanos();
+        return scheduler.nanoTime() - made
+                < config.get(MembershipKeys.ALIVE_TIME_INTERVAL).toNanos();
     }
 
     private void changed() {
@@ -212,7 +219,7 @@ final class OwnAlive {
 
     /** @throws IllegalArgumentException if it is too much to travel with every heartbeat */
     void describe(ByteString given) {
-        ByteString newMetadata = ZoneLabel.addTo(given, config.zone());
+        ByteString newMetadata = ZoneLabel.addTo(given, config.get(MembershipKeys.ZONE));
         if (newMetadata.size() > MAX_METADATA_BYTES) {
             throw new IllegalArgumentException(newMetadata.size() + " bytes of metadata exceed the limit of "
                     + MAX_METADATA_BYTES + " for an alive message");

@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.GossipKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class Reconnector {
         this.table = table;
         this.requests = requests;
         this.swim = swim;
-        this.pause = config.pullInterval().dividedBy(2).toNanos();
+        this.pause = config.get(GossipKeys.PULL_INTERVAL).dividedBy(2).toNanos();
     }
 
     void round() {

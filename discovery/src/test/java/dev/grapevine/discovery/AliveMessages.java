@@ -9,6 +9,7 @@ import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Accusation;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Rumours;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.Arrays;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -37,7 +38,10 @@ final class AliveMessages {
 
     static SignedGossipMessage alive(TestPeer who, long incarnation, long sequence) {
         return signed(
-                content(who.identity, new Timestamp(incarnation, sequence), who.config.externalEndpoint())
+                content(
+                                who.identity,
+                                new Timestamp(incarnation, sequence),
+                                who.config.get(MembershipKeys.EXTERNAL_ENDPOINT))
                         .setIdentity(who.identity.serialized()),
                 who.identity);
     }

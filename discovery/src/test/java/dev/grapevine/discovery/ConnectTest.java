@@ -3,6 +3,8 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +29,12 @@ class ConnectTest {
         TestPeer peer = network.peer(
                         TestNetwork.ORG1,
                         "peer",
-                        DiscoveryConfig.defaults("peer:7051")
-                                .withExternalEndpoint("gate:443")
-                                .withBootstrap("localhost:7051", "127.0.0.1:7051", "peer:7051", "gate:443"))
+                        DiscoveryConfig.of(SettingValues.DEFAULTS
+                                .with(MembershipKeys.ENDPOINT, "peer:7051")
+                                .with(MembershipKeys.EXTERNAL_ENDPOINT, "gate:443")
+                                .with(
+                                        MembershipKeys.BOOTSTRAP,
+                                        List.of("localhost:7051", "127.0.0.1:7051", "peer:7051", "gate:443"))))
                 .start();
 
         network.run(Duration.ofMinutes(1));
@@ -248,12 +253,16 @@ class ConnectTest {
         TestPeer foreign = network.peer(
                         TestNetwork.ORG2,
                         "foreign",
-                        DiscoveryConfig.defaults("foreign:7051").withExternalEndpoint("foreign-gate:443"))
+                        DiscoveryConfig.of(SettingValues.DEFAULTS
+                                .with(MembershipKeys.ENDPOINT, "foreign:7051")
+                                .with(MembershipKeys.EXTERNAL_ENDPOINT, "foreign-gate:443")))
                 .start();
         TestPeer peer = network.peer(
                         TestNetwork.ORG1,
                         "peer",
-                        DiscoveryConfig.defaults("peer:7051").withExternalEndpoint("gate:443"))
+                        DiscoveryConfig.of(SettingValues.DEFAULTS
+                                .with(MembershipKeys.ENDPOINT, "peer:7051")
+                                .with(MembershipKeys.EXTERNAL_ENDPOINT, "gate:443")))
                 .start();
         network.run(Duration.ofMillis(1));
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -143,7 +144,7 @@ class DisclosureTest {
         TestPeer former = network.open(TestNetwork.ORG1, "former");
         TestPeer asking = network.open(TestNetwork.ORG1, "asking");
         network.run(Duration.ofMillis(1));
-        us.receive(alive(former, 100, 1).withSecret(us.config.endpoint(), former.identity), former);
+        us.receive(alive(former, 100, 1).withSecret(us.config.get(MembershipKeys.ENDPOINT), former.identity), former);
         network.run(Duration.ofMillis(1));
         us.discovery.suspect(former.pkiId());
         assertThat(us.discovery.membership().dead()).hasSize(1);
@@ -195,7 +196,7 @@ class DisclosureTest {
     }
 
     private static SignedGossipMessage secretly(TestPeer peer) {
-        return alive(peer, 100, 1).withSecret(peer.config.endpoint(), peer.identity);
+        return alive(peer, 100, 1).withSecret(peer.config.get(MembershipKeys.ENDPOINT), peer.identity);
     }
 
     private static Stream<TestPeer> receivers(TestPeer us, TestPeer subject, List<TestPeer> candidates) {

@@ -2,6 +2,8 @@ package dev.grapevine.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +30,9 @@ class ForeignNeighboursTest {
         TestPeer inner = network.peer(
                         TestNetwork.ORG1,
                         "inner",
-                        DiscoveryConfig.defaults("inner:7051").withBootstrap("peer1:7051"))
+                        DiscoveryConfig.of(SettingValues.DEFAULTS
+                                .with(MembershipKeys.ENDPOINT, "inner:7051")
+                                .with(MembershipKeys.BOOTSTRAP, List.of("peer1:7051"))))
                 .start();
         network.cut((from, to) -> to == gate && (from == inner || from == friend));
         network.run(Duration.ofSeconds(15));

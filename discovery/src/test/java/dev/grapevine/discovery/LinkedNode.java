@@ -1,6 +1,5 @@
 package dev.grapevine.discovery;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.GossipComm;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.MemoryTransport;
@@ -14,6 +13,9 @@ import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.util.List;
 
@@ -37,9 +39,10 @@ final class LinkedNode {
                 network,
                 name,
                 name + ":7051",
-                DiscoveryConfig.defaults(name + ":7051")
-                        .withBootstrap(bootstrap)
-                        .withExtensions(extensions));
+                DiscoveryConfig.of(SettingValues.DEFAULTS
+                        .with(MembershipKeys.ENDPOINT, name + ":7051")
+                        .with(MembershipKeys.BOOTSTRAP, List.of(bootstrap))
+                        .with(ExtensionKeys.EXTENSIONS, extensions)));
     }
 
     /** @param address where it listens, whatever it advertises */
@@ -52,7 +55,7 @@ final class LinkedNode {
 
         transport = network.newTransport(address, loop);
         comm = new GossipComm(
-                CommConfig.defaults().withExtensions(config.extensions()),
+                SettingValues.DEFAULTS.with(ExtensionKeys.EXTENSIONS, config.get(ExtensionKeys.EXTENSIONS)),
                 transport,
                 identity,
                 identities,

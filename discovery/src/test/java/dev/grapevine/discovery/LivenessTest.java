@@ -3,8 +3,7 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.discovery.liveness.LivenessConfig;
-import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -276,10 +275,8 @@ class LivenessTest {
     void phiAccrualNoticesTooAndKillsNobodyElse() {
         List<TestPeer> peers = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            DiscoveryConfig config = Changed.with(
-                    TestNetwork.capable("p" + i),
-                    "detection",
-                    new FailureDetection(FailureDetection.Kind.PHI, LivenessConfig.lan(), 8));
+            DiscoveryConfig config = DiscoveryConfig.of(
+                    TestNetwork.capable("p" + i).values().with(ExtensionKeys.LIVENESS_DETECTOR, "phi"));
             peers.add(network.peer(TestNetwork.ORG1, "p" + i, config).start());
         }
         network.run(Duration.ofMinutes(10));

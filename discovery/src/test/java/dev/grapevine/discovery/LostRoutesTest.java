@@ -12,6 +12,9 @@ import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,7 +124,9 @@ class LostRoutesTest {
                 network,
                 "n3",
                 "inner:7051",
-                DiscoveryConfig.defaults("router:7051").withBootstrap("n0:7051", "n1:7051", "n2:7051"));
+                DiscoveryConfig.of(SettingValues.DEFAULTS
+                        .with(MembershipKeys.ENDPOINT, "router:7051")
+                        .with(MembershipKeys.BOOTSTRAP, List.of("n0:7051", "n1:7051", "n2:7051"))));
         assertThat(within(30)).isEmpty();
 
         nodes.get(0).loop.execute(() -> nodes.get(0).discovery.needRoute("router:7051"));
@@ -140,9 +145,10 @@ class LostRoutesTest {
                 network,
                 "n3",
                 "n3:7051",
-                DiscoveryConfig.defaults("n3:7051")
-                        .withBootstrap("n0:7051", "n1:7051", "n2:7051")
-                        .withExtensions(false));
+                DiscoveryConfig.of(SettingValues.DEFAULTS
+                        .with(MembershipKeys.ENDPOINT, "n3:7051")
+                        .with(MembershipKeys.BOOTSTRAP, List.of("n0:7051", "n1:7051", "n2:7051"))
+                        .with(ExtensionKeys.EXTENSIONS, false)));
         // The heartbeats of the last full second have arrived by then.
         time.runFor(Duration.ofMillis(30_300));
         return plain;
@@ -246,9 +252,10 @@ class LostRoutesTest {
                 network,
                 "n3",
                 "inner:7051",
-                DiscoveryConfig.defaults("router:7051")
-                        .withBootstrap("n0:7051", "n1:7051", "n2:7051")
-                        .withExtensions(false));
+                DiscoveryConfig.of(SettingValues.DEFAULTS
+                        .with(MembershipKeys.ENDPOINT, "router:7051")
+                        .with(MembershipKeys.BOOTSTRAP, List.of("n0:7051", "n1:7051", "n2:7051"))
+                        .with(ExtensionKeys.EXTENSIONS, false)));
         within(70);
         nodes.get(0).loop.execute(() -> nodes.get(0).comm.close(hidden.identity.pkiId(), "test"));
         return hidden;

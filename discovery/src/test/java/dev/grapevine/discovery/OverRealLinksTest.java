@@ -6,6 +6,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,13 +88,18 @@ class OverRealLinksTest {
             time.runFor(Duration.ofMinutes(2));
             nodes.forEach(old -> old.loop.execute(() -> old.discovery.updateMetadata(ByteString.copyFromUtf8(name))));
             time.runFor(Duration.ofSeconds(10));
-            DiscoveryConfig config = DiscoveryConfig.defaults(name + ":7051").withBootstrap("n0:7051");
+            DiscoveryConfig config = DiscoveryConfig.of(SettingValues.DEFAULTS
+                    .with(MembershipKeys.ENDPOINT, name + ":7051")
+                    .with(MembershipKeys.BOOTSTRAP, List.of("n0:7051")));
             nodes.add(new LinkedNode(
                     time,
                     network,
                     name,
                     name + ":7051",
-                    arePublished ? config.withCertificateAlwaysPublished() : config));
+                    arePublished
+                            ? DiscoveryConfig.of(config.values()
+                                    .with(MembershipKeys.PUBLISH_CERT_PERIOD, Duration.ofNanos(Long.MAX_VALUE)))
+                            : config));
         }
 
         time.runFor(Duration.ofMillis(100));

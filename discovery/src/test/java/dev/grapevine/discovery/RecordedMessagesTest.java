@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,11 +45,15 @@ class RecordedMessagesTest {
         TestPeer peer = network.peer(
                         TestNetwork.ORG1,
                         "peer",
-                        DiscoveryConfig.defaults("peer:7051").withExternalEndpoint("gate:443"))
+                        DiscoveryConfig.of(SettingValues.DEFAULTS
+                                .with(MembershipKeys.ENDPOINT, "peer:7051")
+                                .with(MembershipKeys.EXTERNAL_ENDPOINT, "gate:443")))
                 .start();
 
         SignedGossipMessage first = peer.selfAlive();
-        network.run(DiscoveryConfig.defaults("peer:7051").publishCertPeriod());
+        network.run(SettingValues.DEFAULTS
+                .with(MembershipKeys.ENDPOINT, "peer:7051")
+                .get(MembershipKeys.PUBLISH_CERT_PERIOD));
         SignedGossipMessage later = peer.selfAlive();
 
         assertThat(first.message().getTag()).isEqualTo(GossipMessage.Tag.EMPTY);
@@ -63,20 +69,22 @@ class RecordedMessagesTest {
     @Test
     void aliveMessagesBearOurCertificateUntilAWhileAfterWeAreNotAloneAnyMore() {
         TestNetwork network = new TestNetwork(1);
-        DiscoveryConfig config = DiscoveryConfig.defaults("peer:7051");
+        DiscoveryConfig config = DiscoveryConfig.of(SettingValues.DEFAULTS.with(MembershipKeys.ENDPOINT, "peer:7051"));
         TestPeer peer = network.peer(TestNetwork.ORG1, "peer", config).start();
-        network.run(config.publishCertPeriod().multipliedBy(3));
+        network.run(config.get(MembershipKeys.PUBLISH_CERT_PERIOD).multipliedBy(3));
         assertThat(ownIdentity(peer)).isEqualTo(peer.identity.serialized());
 
         network.peer(
                         TestNetwork.ORG1,
                         "other",
-                        DiscoveryConfig.defaults("other:7051").withBootstrap("peer:7051"))
+                        DiscoveryConfig.of(SettingValues.DEFAULTS
+                                .with(MembershipKeys.ENDPOINT, "other:7051")
+                                .with(MembershipKeys.BOOTSTRAP, List.of("peer:7051"))))
                 .start();
-        network.run(config.publishCertPeriod().dividedBy(2));
+        network.run(config.get(MembershipKeys.PUBLISH_CERT_PERIOD).dividedBy(2));
         assertThat(ownIdentity(peer)).isEqualTo(peer.identity.serialized());
 
-        network.run(config.publishCertPeriod());
+        network.run(config.get(MembershipKeys.PUBLISH_CERT_PERIOD));
         assertThat(ownIdentity(peer)).isEqualTo(ByteString.EMPTY);
     }
 

@@ -5,6 +5,9 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,9 +49,10 @@ final class TestNetwork {
         return peer(
                 organisation,
                 name,
-                DiscoveryConfig.defaults(name + ":7051")
-                        .withBootstrap(bootstrap)
-                        .withExtensions(false));
+                DiscoveryConfig.of(SettingValues.DEFAULTS
+                        .with(MembershipKeys.ENDPOINT, name + ":7051")
+                        .with(MembershipKeys.BOOTSTRAP, List.of(bootstrap))
+                        .with(ExtensionKeys.EXTENSIONS, false)));
     }
 
     TestPeer peer(MspId organisation, String name, DiscoveryConfig config) {
@@ -62,9 +66,10 @@ final class TestNetwork {
         return peer(
                         organisation,
                         name,
-                        DiscoveryConfig.defaults(name + ":7051")
-                                .withExternalEndpoint(name + "-gate:443")
-                                .withBootstrap(bootstrap))
+                        DiscoveryConfig.of(SettingValues.DEFAULTS
+                                .with(MembershipKeys.ENDPOINT, name + ":7051")
+                                .with(MembershipKeys.EXTERNAL_ENDPOINT, name + "-gate:443")
+                                .with(MembershipKeys.BOOTSTRAP, List.of(bootstrap))))
                 .start();
     }
 
@@ -87,15 +92,17 @@ final class TestNetwork {
     }
 
     static DiscoveryConfig capable(String name) {
-        return DiscoveryConfig.defaults(name + ":7051").withBootstrap("p0:7051");
+        return DiscoveryConfig.of(SettingValues.DEFAULTS
+                .with(MembershipKeys.ENDPOINT, name + ":7051")
+                .with(MembershipKeys.BOOTSTRAP, List.of("p0:7051")));
     }
 
     void enter(TestPeer peer) {
-        peers.removeIf(old -> old.config.endpoint().equals(peer.config.endpoint()));
+        peers.removeIf(old -> old.config.get(MembershipKeys.ENDPOINT).equals(peer.config.get(MembershipKeys.ENDPOINT)));
         peers.add(peer);
-        byEndpoint.put(peer.config.endpoint(), peer);
-        if (!peer.config.externalEndpoint().isEmpty()) {
-            byEndpoint.put(peer.config.externalEndpoint(), peer);
+        byEndpoint.put(peer.config.get(MembershipKeys.ENDPOINT), peer);
+        if (!peer.config.get(MembershipKeys.EXTERNAL_ENDPOINT).isEmpty()) {
+            byEndpoint.put(peer.config.get(MembershipKeys.EXTERNAL_ENDPOINT), peer);
         }
     }
 

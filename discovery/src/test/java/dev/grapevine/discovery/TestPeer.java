@@ -18,6 +18,7 @@ import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.proto.time.Workers;
 import java.lang.reflect.Proxy;
@@ -226,7 +227,13 @@ final class TestPeer {
 
     ConnectionInfo connectionInfo() {
         return new ConnectionInfo(
-                pkiId(), identity.serialized(), organisation, ByteString.EMPTY, ByteString.EMPTY, 1, config.endpoint());
+                pkiId(),
+                identity.serialized(),
+                organisation,
+                ByteString.EMPTY,
+                ByteString.EMPTY,
+                1,
+                config.get(MembershipKeys.ENDPOINT));
     }
 
     void meet(TestPeer other) {

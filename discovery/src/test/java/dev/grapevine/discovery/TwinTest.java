@@ -7,6 +7,8 @@ import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +133,9 @@ class TwinTest {
                     network,
                     "n1",
                     "twin" + number + ":7051",
-                    DiscoveryConfig.defaults(advertised).withBootstrap("n0:7051"));
+                    DiscoveryConfig.of(SettingValues.DEFAULTS
+                            .with(MembershipKeys.ENDPOINT, advertised)
+                            .with(MembershipKeys.BOOTSTRAP, List.of("n0:7051"))));
             twin.discovery.updateMetadata(ByteString.copyFromUtf8("twin"));
             return twin;
         }

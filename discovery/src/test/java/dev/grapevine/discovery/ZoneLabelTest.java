@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.extension.MemberProperties;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,9 @@ class ZoneLabelTest {
 
     @Test
     void aNameThatOnlyLooksLikeAnotherIsRefused() {
-        assertThatThrownBy(() -> DiscoveryConfig.defaults("peer:7051").withZone("east "))
+        assertThatThrownBy(() -> DiscoveryConfig.of(SettingValues.DEFAULTS
+                        .with(MembershipKeys.ENDPOINT, "peer:7051")
+                        .with(MembershipKeys.ZONE, "east ")))
                 .hasMessageStartingWith("peer.gossip.zone is 'east '");
     }
 }

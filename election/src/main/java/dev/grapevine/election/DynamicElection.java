@@ -1,6 +1,7 @@
 package dev.grapevine.election;
 
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
@@ -180,7 +181,7 @@ final class DynamicElection implements Election {
                 && other.compareTo(leader) < 0
                 && view.has(other)
                 && scheduler.nanoTime() - followedAt
-                        < config.leaderAliveThreshold().toNanos();
+                        < config.get(ElectionKeys.LEADER_ALIVE_THRESHOLD).toNanos();
     }
 
     /** The only place where the phase changes; each phase's own work begins here, and sets the next turn before anything else. */
@@ -210,9 +211,9 @@ final class DynamicElection implements Election {
 
     private void settle(long since) {
         int size = view.peers().size();
-        alarm.set(config.membershipSampleInterval(), () -> {
-            boolean graceIsOver =
-                    scheduler.nanoTime() - since >= config.startupGracePeriod().toNanos();
+        alarm.set(config.get(ElectionKeys.MEMBERSHIP_SAMPLE_INTERVAL), () -> {
+            boolean graceIsOver = scheduler.nanoTime() - since
+                    >= config.get(ElectionKeys.STARTUP_GRACE_PERIOD).toNanos();
             if (graceIsOver || (view.peers().size() == size && !view.isSearching())) {
                 enter(Phase.PROPOSING);
             } else {
@@ -223,7 +224,8 @@ final class DynamicElection implements Election {
 
     private void propose() {
         followed = null;
-        Duration collecting = prompt ? config.promptElectionDuration() : config.leaderElectionDuration();
+        Duration collecting =
+                prompt ? config.promptElectionDuration() : config.get(ElectionKeys.LEADER_ELECTION_DURATION);
         prompt = false;
 
         int audience = view.peers().size();
@@ -254,7 +256,7 @@ final class DynamicElection implements Election {
     private void follow() {
         awaited = betterCandidate;
         betterCandidate = null;
-        alarm.set(config.leaderAliveThreshold(), () -> {
+        alarm.set(config.get(ElectionKeys.LEADER_ALIVE_THRESHOLD), () -> {
             // A peer that has stopped leading may go on sending, so its declarations are not awaited for ever.
             boolean delayed = followed != null
                     && view.isDelayed(followed)

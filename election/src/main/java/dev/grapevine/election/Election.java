@@ -3,6 +3,7 @@ package dev.grapevine.election;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -61,9 +62,10 @@ public interface Election {
             Consumer<Boolean> listener,
             Scheduler scheduler,
             Meters meters) {
-        LeadershipReport report = new LeadershipReport(channel, config.useLeaderElection(), listener, meters);
-        if (!config.useLeaderElection()) {
-            return new GivenRole(config.orgLeader(), self, report);
+        LeadershipReport report =
+                new LeadershipReport(channel, config.get(ElectionKeys.USE_LEADER_ELECTION), listener, meters);
+        if (!config.get(ElectionKeys.USE_LEADER_ELECTION)) {
+            return new GivenRole(config.get(ElectionKeys.ORG_LEADER), self, report);
         }
         LeadershipMessages messages = new LeadershipMessages(channel, self, incarnation);
         return new DynamicElection(config, self, view, messages, report, scheduler);

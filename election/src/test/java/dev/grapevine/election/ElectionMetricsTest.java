@@ -3,6 +3,8 @@ package dev.grapevine.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.RecordingMeters;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import org.junit.jupiter.api.Test;
 
 class ElectionMetricsTest {
@@ -28,7 +30,8 @@ class ElectionMetricsTest {
     @Test
     void aStaticLeaderReportsItsEnd() {
         Organisation.Peer peer =
-                new Organisation(1, 0, ElectionConfig.defaults().leading()).new Peer(0, meters);
+                new Organisation(1, 0, new ElectionConfig(SettingValues.DEFAULTS.with(ElectionKeys.ORG_LEADER, true)))
+                .new Peer(0, meters);
         peer.start();
         assertThat(meters.value("gossip_leader_election_leader", "mychannel")).isEqualTo(1);
 

@@ -3,13 +3,15 @@ package dev.grapevine.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.election.Organisation.Peer;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import org.junit.jupiter.api.Test;
 
 class GivenRoleTest {
     @Test
     void staticLeadersAllLeadAtOnceInSilenceAndNeverYield() {
         Organisation organisation =
-                new Organisation(1, 3, ElectionConfig.defaults().leading());
+                new Organisation(1, 3, new ElectionConfig(SettingValues.DEFAULTS.with(ElectionKeys.ORG_LEADER, true)));
 
         organisation.startAll();
         organisation.peers.forEach(peer -> peer.election.yieldLeadership());
@@ -24,8 +26,9 @@ class GivenRoleTest {
 
     @Test
     void aStaticLeaderKnowsItselfAsTheLeaderWhileItRunsAndAFollowerKnowsNobody() {
-        Organisation leading = new Organisation(1, 1, ElectionConfig.defaults().leading());
-        Organisation following = new Organisation(1, 1, ElectionConfig.defaults());
+        Organisation leading =
+                new Organisation(1, 1, new ElectionConfig(SettingValues.DEFAULTS.with(ElectionKeys.ORG_LEADER, true)));
+        Organisation following = new Organisation(1, 1, new ElectionConfig(SettingValues.DEFAULTS));
         leading.startAll();
         following.startAll();
         Peer leader = leading.peers.get(0);
@@ -38,7 +41,7 @@ class GivenRoleTest {
 
     @Test
     void staticFollowersNeverLead() {
-        Organisation organisation = new Organisation(1, 3, ElectionConfig.defaults());
+        Organisation organisation = new Organisation(1, 3, new ElectionConfig(SettingValues.DEFAULTS));
 
         organisation.startAll();
         organisation.runFor(600);
@@ -51,7 +54,7 @@ class GivenRoleTest {
     @Test
     void aStoppedStaticLeaderLeadsNoMore() {
         Organisation organisation =
-                new Organisation(1, 1, ElectionConfig.defaults().leading());
+                new Organisation(1, 1, new ElectionConfig(SettingValues.DEFAULTS.with(ElectionKeys.ORG_LEADER, true)));
         organisation.startAll();
 
         organisation.peers.forEach(Peer::stop);

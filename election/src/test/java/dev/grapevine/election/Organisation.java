@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ final class Organisation {
     private boolean noticing;
 
     Organisation(long seed, int size) {
-        this(seed, size, ElectionConfig.defaults().electing());
+        this(seed, size, new ElectionConfig(SettingValues.DEFAULTS.with(ElectionKeys.USE_LEADER_ELECTION, true)));
     }
 
     Organisation(long seed, int size, ElectionConfig config) {

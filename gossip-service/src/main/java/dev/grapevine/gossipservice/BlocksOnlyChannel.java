@@ -51,7 +51,7 @@ final class BlocksOnlyChannel implements ChannelExtension, AnchorContacts.Networ
                 id,
                 new PushForwarder.Ports(
                         ports.scheduler(), ports.workers(), ports.crypto(), channel.waiting(), this::failed),
-                channel.settings().privateData(),
+                channel.settings(),
                 new CollectionPeers(channel.gossip(), ports),
                 new AnchorContacts(ports.scheduler(), this));
         channel.gossip().replicateBlocksOnly(forwarder::take);

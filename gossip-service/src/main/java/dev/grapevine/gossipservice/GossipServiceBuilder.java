@@ -9,7 +9,6 @@ import dev.grapevine.node.config.KeyChanges;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.assembly.ReplicationReader;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
@@ -63,14 +62,12 @@ public final class GossipServiceBuilder {
     private static final Set<Key<?>> OTHER_KEYS = Set.of(
             PeerKeys.ADDRESS, PeerKeys.LISTEN_ADDRESS, PeerKeys.FILE_SYSTEM_PATH, PrivateDataKeys.PUSH_ACK_TIMEOUT);
 
-    private final String endpoint;
     private final Map<String, Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private Meters meters = Meters.NONE;
     private @Nullable NodeResources resources;
     private boolean keepsJvmAlive;
 
     GossipServiceBuilder(Path identity, MspId mspId, String endpoint) {
-        this.endpoint = endpoint;
         TlsLayout tls = new TlsLayout(identity.resolve("tls"));
         values.put(IdentityKeys.MSP_CONFIG_PATH.name(), identity.resolve("msp"));
         values.put(IdentityKeys.LOCAL_MSP_ID.name(), mspId.name());
@@ -143,9 +140,9 @@ public final class GossipServiceBuilder {
      * @throws IllegalArgumentException if a value or a certificate cannot be used
      */
     public CompletableFuture<GossipService> start() {
-        Settings keys = KeyChanges.of(values, SettingValues.DEFAULTS);
+        Settings keys = KeyChanges.of(values, ReplicationReader.REPLICATING);
         NodeOptions options = NodeOptions.of(keys);
-        PeerSettings settings = new ReplicationReader(keys).over(PeerSettings.replicating(endpoint));
+        SettingValues settings = ReplicationReader.read(keys);
         KeyChanges.requireValid(keys);
         NodeResources threads = resources == null ? NodeResources.create() : resources;
         boolean holdsJvm = keepsJvmAlive;

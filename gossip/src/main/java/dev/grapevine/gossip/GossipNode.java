@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
-import dev.grapevine.gossip.pull.PullConfig;
 import dev.grapevine.gossip.push.BatchingEmitter;
-import dev.grapevine.gossip.push.PushConfig;
 import dev.grapevine.gossip.push.PushedMessage;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +50,12 @@ public final class GossipNode {
     }
 
     /** @param discovery handles alive messages, membership requests and membership responses */
-    public GossipNode(NodePorts ports, PushConfig push, PullConfig pull, Consumer<ReceivedMessage> discovery) {
+    public GossipNode(NodePorts ports, SettingValues settings, Consumer<ReceivedMessage> discovery) {
         this.ports = ports;
         verifications = new Verifications(ports.workers(), VERIFICATION_BYTES, ports::drop);
-        dissemination = new Dissemination(ports, push.peers());
-        emitter = new BatchingEmitter(ports.scheduler(), push, this::round);
-        identityPull = new IdentityPull(ports, pull, verifications);
+        dissemination = new Dissemination(ports, settings.get(GossipKeys.PROPAGATE_PEER_NUM));
+        emitter = new BatchingEmitter(ports.scheduler(), settings, this::round);
+        identityPull = new IdentityPull(ports, settings, verifications);
         router = new Router(ports, identityPull::handle, discovery, programs);
     }
 

@@ -8,7 +8,6 @@ import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.discovery.Neighbourhood;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
-import dev.grapevine.gossip.pull.PullConfig;
 import dev.grapevine.gossip.pull.PullEngine;
 import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.gossip.pull.PullItems;
@@ -18,6 +17,8 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.SigningQueue;
 import java.time.Duration;
@@ -44,7 +45,7 @@ public final class IdentityPull implements PullItems {
     private static final Duration SIGNING_BACKOFF = Duration.ofSeconds(2);
 
     private final NodePorts ports;
-    private final PullConfig config;
+    private final SettingValues config;
     private final Verifications verifications;
     private final PullEngine engine;
     private final Neighbourhood neighbourhood;
@@ -56,7 +57,7 @@ public final class IdentityPull implements PullItems {
     /** The living when none of their identities was missing. */
     private @Nullable List<NetworkMember> completeFor;
 
-    IdentityPull(NodePorts ports, PullConfig config, Verifications verifications) {
+    IdentityPull(NodePorts ports, SettingValues config, Verifications verifications) {
         this.ports = ports;
         this.config = config;
         this.verifications = verifications;
@@ -126,7 +127,8 @@ public final class IdentityPull implements PullItems {
         if (!ports.membership().extended().isEmpty() && isComplete()) {
             return List.of();
         }
-        List<NetworkMember> candidates = new ArrayList<>(neighbourhood.plainPartners(any -> true, config.peers()));
+        List<NetworkMember> candidates =
+                new ArrayList<>(neighbourhood.plainPartners(any -> true, config.get(GossipKeys.PULL_PEER_NUM)));
         neighbourhood.partner(any -> true).ifPresent(candidates::add);
         return candidates;
     }

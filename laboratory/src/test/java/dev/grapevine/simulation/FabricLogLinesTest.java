@@ -15,8 +15,9 @@ import dev.grapevine.peer.replication.ChannelTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.proto.time.VirtualTime;
-import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,23 +71,14 @@ class FabricLogLinesTest {
 
     @Test
     void aStaticLeaderWithTheSimplePolicyOutlastsTheThreshold() {
-        DeliverConfig usual = DeliverConfig.defaults();
-        DeliverConfig simple = new DeliverConfig(
-                Duration.ofSeconds(30),
-                usual.reconnectBackoffThreshold(),
-                usual.minimalReconnectInterval(),
-                usual.connTimeout(),
-                usual.keepaliveInterval(),
-                usual.keepaliveTimeout(),
-                true,
-                List.of(),
-                usual.blockCensorshipTimeout(),
-                false);
         List<SimulatedPeer> peers = network.addPeers(
                 ORG1,
                 1,
-                settings -> settings.withDeliver(simple)
-                        .withElection(settings.election().leading()));
+                settings -> settings.with(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(30))
+                        .with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, true)
+                        .with(DeliveryKeys.POLICY, "simple")
+                        .with(ElectionKeys.USE_LEADER_ELECTION, false)
+                        .with(ElectionKeys.ORG_LEADER, true));
         network.run(MINUTE);
         assertThat(lines("Creating a CFT (crash fault tolerant) BlockDeliverer"))
                 .hasSize(1);

@@ -1,11 +1,13 @@
 package dev.grapevine.peer;
 
+import com.google.common.collect.Sets;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.crypto.msp.KeySource;
+import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.TlsLayout;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.ledger.commit.ValidationSettings;
-import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.ConfigurationException;
@@ -14,21 +16,17 @@ import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.peer.config.CoreYaml;
+import dev.grapevine.peer.config.LaunchReader;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.PeerReader;
-import dev.grapevine.peer.config.ServiceSettings;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
-import dev.grapevine.proto.settings.ChaincodeKeys;
-import dev.grapevine.proto.settings.DockerKeys;
 import dev.grapevine.proto.settings.IdentityKeys;
 import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.OperationsKeys;
 import dev.grapevine.proto.settings.PeerKeys;
-import dev.grapevine.proto.settings.Section;
 import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.TlsKeys;
 import java.io.IOException;
@@ -36,12 +34,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.UnaryOperator;
 
 /**
  * The identity and the settings of a peer, from which {@link GossipPeer#create} creates it. Begin with {@link #read} or
@@ -53,24 +49,34 @@ import java.util.function.UnaryOperator;
  *         .with("peer.gossip.bootstrap", "peer0.org1.example.com:7051")
  *         .with("ledger.retention.blocks", 100_000);
  * }</pre>
- *
- * @param settings the settings of gossip and replication
  */
 @PublicApi
-public record PeerOptions(
-        @Internal NodeOptions nodeOptions,
-        PeerSettings settings,
-        @Internal ServiceSettings serviceSettings,
-        @Internal KeySource keySource,
-        @Internal Set<Key<?>> setByName) {
-    @Internal
-    public PeerOptions {
-        setByName = Set.copyOf(setByName);
+public final class PeerOptions {
+    private final Choices choices;
+    private final NodeOptions node;
+    private final SettingValues settings;
+    private final LaunchSettings launch;
+
+    /**
+     * The state from which everything else is derived.
+     *
+     * @param keys the values of all keys
+     * @param launch the argument of {@link #withLaunch}, for what no key describes
+     * @param setByName the keys that {@link #withLaunch} and {@link #withTls} must not override
+     */
+    private record Choices(
+            SettingValues keys, KeySource keySource, Optional<LaunchSettings> launch, Set<Key<?>> setByName) {
+        /** Replaces the values, except those of the keys that are set by name. */
+        SettingValues unlessNamed(SettingValues proposed) {
+            return proposed.withAll(setByName, keys);
+        }
     }
 
-    @Internal
-    public PeerOptions(NodeOptions node, PeerSettings settings, ServiceSettings services) {
-        this(node, settings, services, KeySource.MSP_DIRECTORY, Set.of());
+    private PeerOptions(Choices choices, NodeOptions node, SettingValues settings, LaunchSettings launch) {
+        this.choices = choices;
+        this.node = node;
+        this.settings = settings;
+        this.launch = launch;
     }
 
     /**
@@ -94,11 +100,12 @@ public record PeerOptions(
     public static PeerOptions of(PeerConfiguration configuration) {
         NodeConfiguration node = configuration.node();
         // The default path is relative to the file, which later changes no longer know.
-        ServiceSettings services = configuration
-                .services()
+        SettingValues keys = configuration
+                .keys()
                 .with(IdentityKeys.MSP_CONFIG_PATH, node.mspConfigPath())
                 .with(TlsKeys.ENABLED, node.tls().isPresent());
-        return new PeerOptions(NodeOptions.of(node), configuration.settings(), services, node.keys(), Set.of());
+        return derive(
+                new Choices(keys, node.keys(), Optional.empty(), Set.of()), NodeOptions.of(node), Map.of(), Set.of());
     }
 
     /**
@@ -121,18 +128,26 @@ public record PeerOptions(
      * @throws IllegalArgumentException if the MSP directory or the key cannot be used, or the endpoint has port 0
      */
     public static PeerOptions embedded(Path mspDirectory, MspId mspId, String endpoint, Path storage, KeySource keys) {
-        SettingValues values = BccspReader.valuesOf(keys)
-                .with(IdentityKeys.MSP_CONFIG_PATH, mspDirectory)
-                .with(IdentityKeys.LOCAL_MSP_ID, mspId.name())
-                .with(PeerKeys.ADDRESS, endpoint)
-                .with(PeerKeys.LISTEN_ADDRESS, endpoint)
-                .with(PeerKeys.FILE_SYSTEM_PATH, storage);
-        return new PeerOptions(
-                NodeOptions.embedded(mspDirectory, mspId, endpoint, storage, keys),
-                PeerSettings.replicating(endpoint),
-                new ServiceSettings(values, LaunchSettings.servicesOnly()),
-                keys,
-                Set.of());
+        SettingValues values = BccspReader.withKeysOf(keys, ReplicationReader.REPLICATING)
+                .with(IdentityKeys.MSP_CONFIG_PATH, mspDirectory);
+        return embedded(NodeOptions.embedded(mspDirectory, mspId, endpoint, storage, keys), values, keys);
+    }
+
+    /** Creates options for credentials that are already loaded, and that may have no files. */
+    @Internal
+    public static PeerOptions embedded(NodeOptions node) {
+        SettingValues values =
+                ReplicationReader.REPLICATING.with(TlsKeys.ENABLED, node.tls().isPresent());
+        return embedded(node, values, KeySource.MSP_DIRECTORY);
+    }
+
+    private static PeerOptions embedded(NodeOptions node, SettingValues values, KeySource source) {
+        SettingValues keys = values.with(
+                        IdentityKeys.LOCAL_MSP_ID, node.identity().mspId().name())
+                .with(PeerKeys.ADDRESS, node.listenAddress())
+                .with(PeerKeys.LISTEN_ADDRESS, node.listenAddress())
+                .with(PeerKeys.FILE_SYSTEM_PATH, node.storage());
+        return derive(new Choices(keys, source, Optional.empty(), Set.of()), node, Map.of(), Set.of());
     }
 
     /**
@@ -158,7 +173,7 @@ public record PeerOptions(
      * @throws IllegalArgumentException if a key is unknown or has no effect, or if a value cannot be used
      */
     public PeerOptions with(Map<String, ?> values) {
-        Set<Key<?>> named = new HashSet<>(setByName);
+        Set<Key<?>> named = new HashSet<>();
         for (String name : values.keySet()) {
             Key<?> key = KeyChanges.declaration(name);
             if (key.section().equals(OperationsKeys.SECTION)) {
@@ -167,8 +182,12 @@ public record PeerOptions(
             }
             named.add(key);
         }
-        return new PeerOptions(nodeOptions, settings, serviceSettings, keySource, named)
-                .apply(KeyChanges.of(values, serviceSettings.values()));
+        Choices next = new Choices(
+                choices.keys(),
+                choices.keySource(),
+                choices.launch(),
+                Set.copyOf(Sets.union(choices.setByName(), named)));
+        return derive(next, node, values, named);
     }
 
     /**
@@ -180,19 +199,17 @@ public record PeerOptions(
      */
     public PeerOptions withTls(Path tlsDirectory) {
         TlsLayout layout = new TlsLayout(tlsDirectory);
-        List<Key<?>> named = setByNameIn(TlsKeys.SECTION);
-        SettingValues values = serviceSettings
-                .values()
+        SettingValues mutual = choices.keys()
                 .withAll(TlsKeys.SECTION.keys(), SettingValues.DEFAULTS)
                 .with(TlsKeys.CLIENT_AUTH_REQUIRED, true)
-                .with(TlsKeys.ROOTCERT_FILE, Optional.of(layout.serverRoots()))
-                .withAll(named, serviceSettings.values())
+                .with(TlsKeys.ROOTCERT_FILE, Optional.of(layout.serverRoots()));
+        SettingValues keys = choices.unlessNamed(mutual)
                 .with(TlsKeys.ENABLED, true)
                 .with(TlsKeys.CERT_FILE, Optional.of(layout.serverCertificate()))
                 .with(TlsKeys.KEY_FILE, Optional.of(layout.serverKey()));
-        ServiceSettings services = new ServiceSettings(values, serviceSettings.launch());
-        return new PeerOptions(nodeOptions.withTls(tlsDirectory), settings, services, keySource, setByName)
-                .apply(KeyChanges.repeating(named, values));
+        Set<Key<?>> overriding = Sets.filter(choices.setByName(), TlsKeys.SECTION.keys()::contains);
+        Choices next = new Choices(keys, choices.keySource(), choices.launch(), choices.setByName());
+        return derive(next, node.withTls(tlsDirectory), Map.of(), overriding);
     }
 
     /** Disables TLS, so that anybody on the network can read and alter the peer's traffic, including private data. */
@@ -201,24 +218,10 @@ public record PeerOptions(
     }
 
     void requireTlsChoice() {
-        if (nodeOptions.tls().isEmpty()
-                && serviceSettings.values().find(TlsKeys.ENABLED).isEmpty()) {
+        if (settings.find(TlsKeys.ENABLED).isEmpty()) {
             throw new IllegalArgumentException(
                     "TLS is neither enabled nor disabled; call PeerOptions.withTls, or withoutTls to run without it");
         }
-    }
-
-    /** Changes the settings of gossip and replication. The function receives them with all earlier changes. */
-    public PeerOptions withSettings(UnaryOperator<PeerSettings> change) {
-        return new PeerOptions(nodeOptions, change.apply(settings), serviceSettings, keySource, setByName);
-    }
-
-    /**
-     * Sets {@code ledger.state.stateDatabase}. It must be the database of the channel's Go peers, because those with
-     * CouchDB refuse some transactions. The state is stored in RocksDB in either case.
-     */
-    public PeerOptions withStateDatabase(StateDatabase database) {
-        return withServices(serviceSettings.withStateDatabase(database));
     }
 
     /**
@@ -227,72 +230,77 @@ public record PeerOptions(
      * set by name take precedence over these settings, whichever call comes first.
      */
     public PeerOptions withLaunch(LaunchSettings launch) {
-        Settings named = KeyChanges.repeating(
-                setByNameIn(PeerKeys.SECTION, ChaincodeKeys.SECTION, DockerKeys.SECTION), serviceSettings.values());
-        ServiceSettings services = new PeerReader(named).over(serviceSettings.withLaunch(launch));
-        KeyChanges.requireValid(named);
-        return withServices(services);
+        SettingValues keys = choices.unlessNamed(LaunchReader.withKeysOf(launch, choices.keys()));
+        return derive(
+                new Choices(keys, choices.keySource(), Optional.of(launch), choices.setByName()),
+                node,
+                Map.of(),
+                Set.of());
     }
 
-    /**
-     * Returns the peer's identity, TLS credentials, listen address and data directory.
-     *
-     * @deprecated The result exposes internal types. Change these settings with {@link #with(String, Object)}.
-     */
-    @Deprecated
-    public NodeOptions node() {
-        return nodeOptions;
+    /** Returns a copy with other credentials than the MSP directory has, such as further CRLs. */
+    @Internal
+    public PeerOptions withIdentity(Msp msp, X509SigningIdentity identity) {
+        NodeOptions changed =
+                new NodeOptions(msp, identity, node.provider(), node.tls(), node.listenAddress(), node.storage());
+        return new PeerOptions(choices, changed, settings, launch);
     }
 
-    /**
-     * Returns the settings of the ledger, of chaincode and of the services for clients.
-     *
-     * @deprecated The result is an internal type. Change these settings with {@link #with(String, Object)}.
-     */
-    @Deprecated
-    public ServiceSettings services() {
-        return serviceSettings;
+    /** Returns the identity and the TLS credentials, as they were loaded from the files that the keys name. */
+    @Internal
+    public NodeOptions nodeOptions() {
+        return node;
     }
 
-    /** Returns a key's value. The keys of gossip and replication are read from {@link #settings} instead. */
+    /** Returns the values with which the peer runs. */
+    @Internal
+    public SettingValues settings() {
+        return settings;
+    }
+
+    @Internal
+    public LaunchSettings launch() {
+        return launch;
+    }
+
+    /** Returns a key's value. */
     @Internal
     public <T> T get(Key<T> key) {
-        return serviceSettings.get(key);
+        return settings.get(key);
     }
 
     /** Returns the directory for snapshots of ledgers. */
     @Internal
     public Path snapshots() {
-        return LedgerSettings.snapshots(nodeOptions.storage(), serviceSettings);
+        return LedgerSettings.snapshots(node.storage(), settings);
     }
 
     /** Returns the settings with which the peer's ledgers validate blocks. */
     @Internal
     public ValidationSettings validation(Executor workers) {
-        return LedgerSettings.validation(
-                nodeOptions.identity().mspId(), settings, serviceSettings, nodeOptions.provider(), workers);
+        return LedgerSettings.validation(node.identity().mspId(), settings, node.provider(), workers);
     }
 
-    private PeerOptions withServices(ServiceSettings services) {
-        return new PeerOptions(nodeOptions, settings, services, keySource, setByName);
+    /** Lists the keys that differ from their defaults, and hides secrets. */
+    @Override
+    public String toString() {
+        return "PeerOptions" + settings;
     }
 
-    private List<Key<?>> setByNameIn(Section... sections) {
-        return setByName.stream()
-                .filter(key -> List.of(sections).contains(key.section()))
-                .toList();
-    }
-
-    private PeerOptions apply(Settings changes) {
-        PeerReader reader = new PeerReader(changes);
-        KeySource keys = BccspReader.readOrKeep(changes, keySource);
-        PeerOptions changed = new PeerOptions(
-                nodeOptions.with(changes, keys),
-                new ReplicationReader(changes).over(settings),
-                reader.over(serviceSettings),
-                keys,
-                setByName);
-        KeyChanges.requireValid(changes);
-        return changed;
+    /**
+     * Sets keys, checks all of them as in a file, and derives the rest anew.
+     *
+     * @param reloaded the keys whose files are loaded again; an HSM is thus not opened for every change
+     */
+    private static PeerOptions derive(Choices choices, NodeOptions loaded, Map<String, ?> given, Set<Key<?>> reloaded) {
+        Settings reading = KeyChanges.of(given, choices.keys());
+        KeySource source =
+                reloaded.stream().anyMatch(BccspReader::reads) ? BccspReader.read(reading) : choices.keySource();
+        SettingValues settings = PeerReader.read(reading);
+        LaunchSettings launch = new LaunchReader(reading, choices.launch(), choices.setByName()).read();
+        NodeOptions node = loaded.with(reading, reloaded, source);
+        KeyChanges.requireValid(reading);
+        return new PeerOptions(
+                new Choices(reading.values(), source, choices.launch(), choices.setByName()), node, settings, launch);
     }
 }

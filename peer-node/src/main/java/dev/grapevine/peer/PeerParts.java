@@ -14,6 +14,7 @@ import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.peer.assembly.ChannelParts;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.config.ArchiveStores;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.health.ReadinessWatch;
 import dev.grapevine.peer.health.WarmUpHold;
 import dev.grapevine.peer.maintenance.Maintenance;
@@ -93,8 +94,7 @@ final class PeerParts implements ChannelParts {
             RocksTables.configureCache((long) options.get(LedgerKeys.CACHE_MEBIBYTES) << 20);
         }
         adoptShadow(options);
-        Optional<ArchiveAccess> archive =
-                ArchiveStores.open(options.serviceSettings()).map(ArchiveAccess::of);
+        Optional<ArchiveAccess> archive = ArchiveStores.open(options.settings()).map(ArchiveAccess::of);
         archive.ifPresent(opened -> runtime.atEnd(opened::close));
         LedgerDirectory ledgers = LedgerDirectory.open(
                 LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), archive, meters);
@@ -158,7 +158,7 @@ final class PeerParts implements ChannelParts {
             new Adoption(
                             new ShadowDirectory(shadow.get()),
                             storage,
-                            options.serviceSettings().stateDatabase(),
+                            LedgerSettings.stateDatabase(options.settings()),
                             options.nodeOptions().identity().mspId())
                     .run();
         }

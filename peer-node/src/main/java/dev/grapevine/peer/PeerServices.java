@@ -18,19 +18,18 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.node.server.GossipServer;
-import dev.grapevine.peer.config.ChaincodeSettings;
-import dev.grapevine.peer.config.GatewaySettings;
-import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.page.PeerLists;
 import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
+import dev.grapevine.proto.settings.ChaincodeKeys;
 import dev.grapevine.proto.settings.ConnectionKeys;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
 import dev.grapevine.services.AccessControl.LocalRole;
 import dev.grapevine.services.ChannelAccess;
 import dev.grapevine.services.ServedChannel;
@@ -52,6 +51,7 @@ import dev.grapevine.services.gateway.GatewayTimeouts;
 import dev.grapevine.services.gateway.RefusalCodes;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.ordering.RelayProtocol;
+import dev.grapevine.state.deliver.DeliverConfig;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
@@ -83,20 +83,20 @@ record PeerServices(
 
     /** The chaincodes of applications. They are closed with the peer. */
     HostedChaincodes chaincodes() throws IOException {
-        ChaincodeSettings settings = options.serviceSettings().chaincode();
         SigningIdentity self = options.nodeOptions().identity();
         ChaincodeHost host = new ChaincodeHost(
                 self,
                 options.nodeOptions().storage(),
                 options.nodeOptions().tls().isPresent(),
-                settings.launch(),
+                options.launch(),
                 new Invocation.Limits(
                         options.get(LedgerKeys.TOTAL_QUERY_LIMIT),
                         new OwnCollection(
                                 self.mspId().name(),
                                 options.get(PrivateDataKeys.REQUIRED_PEER_COUNT),
                                 options.get(PrivateDataKeys.MAX_PEER_COUNT))),
-                new ChaincodeHost.Timeouts(settings.executeTimeout(), settings.startTimeout()),
+                new ChaincodeHost.Timeouts(
+                        options.get(ChaincodeKeys.EXECUTE_TIMEOUT), options.get(ChaincodeKeys.STARTUP_TIMEOUT)),
                 new ChaincodeHost.Threads(
                         runtime.loop(), resources.services(), resources.control(), resources.chaincodeNetty()),
                 meters,
@@ -116,7 +116,6 @@ record PeerServices(
     /** @param tlsCertificateHash of the certificate that the peer's server presents */
     List<ServerServiceDefinition> all(
             ApplicationChaincodes chaincodes, PeerAdmin admin, ByteString tlsCertificateHash, Runnable onFirstClient) {
-        ServiceSettings settings = options.serviceSettings();
         ServedChannels channels = administration.open();
         VisiblePeers peers = new GossipedPeers(node, runtime.calls(), resources.services());
         boolean boundToTls = options.nodeOptions()
@@ -127,10 +126,11 @@ record PeerServices(
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(ServerInterceptors.intercept(
                 GossipServer.forClients(
-                        endorser(chaincodes, settings.endorserConcurrency()),
-                        Admission.limit(settings.endorserConcurrency(), ProposedChaincode::of)),
+                        endorser(chaincodes, options.get(ServiceKeys.CONCURRENCY_ENDORSER_SERVICE)),
+                        Admission.limit(options.get(ServiceKeys.CONCURRENCY_ENDORSER_SERVICE), ProposedChaincode::of)),
                 new RefusalCodes()));
-        services.add(GossipServer.forClients(blockEvents(boundToTls), Admission.limit(settings.deliverConcurrency())));
+        services.add(GossipServer.forClients(
+                blockEvents(boundToTls), Admission.limit(options.get(ServiceKeys.CONCURRENCY_DELIVER_SERVICE))));
         services.add(GossipServer.forClients(new SnapshotService(channels, admin, access)));
         services.add(GossipServer.forClients(new AdminService(
                 channels,
@@ -144,15 +144,16 @@ record PeerServices(
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),
                 ClientCertificates::current)));
-        if (settings.discoveryEnabled() && settings.gateway().enabled()) {
+        if (options.get(ServiceKeys.DISCOVERY_ENABLED) && options.get(ServiceKeys.GATEWAY_ENABLED)) {
             services.add(GossipServer.forClients(
-                    gateway(peers, endorser(chaincodes, settings.gateway().concurrency())),
-                    Admission.limit(settings.gateway().concurrency(), ProposedChaincode::of),
+                    gateway(peers, endorser(chaincodes, options.get(ServiceKeys.CONCURRENCY_GATEWAY_SERVICE))),
+                    Admission.limit(options.get(ServiceKeys.CONCURRENCY_GATEWAY_SERVICE), ProposedChaincode::of),
                     new FirstClient(onFirstClient),
                     new RelayProtocol()));
         }
-        if (settings.discoveryEnabled()) {
-            LocalRole role = settings.orgMembersAllowedAccess() ? LocalRole.MEMBER : LocalRole.ADMIN;
+        if (options.get(ServiceKeys.DISCOVERY_ENABLED)) {
+            LocalRole role =
+                    options.get(ServiceKeys.DISCOVERY_ORG_MEMBERS_ALLOWED_ACCESS) ? LocalRole.MEMBER : LocalRole.ADMIN;
             services.add(GossipServer.forClients(
                     new DiscoveryService(channels, access, peers, role, boundToTls, ClientCertificates::current)));
         }
@@ -167,9 +168,10 @@ record PeerServices(
     }
 
     private EndorserService endorser(ApplicationChaincodes chaincodes, int concurrency) {
-        ServiceSettings settings = options.serviceSettings();
+        boolean checksTime =
+                options.get(ServiceKeys.AUTH_FILTERS).stream().anyMatch(filter -> filter.contains("TimeWindowCheck"));
         Optional<Duration> window =
-                settings.chaincode().checksTime() ? Optional.of(settings.authenticationTimeWindow()) : Optional.empty();
+                checksTime ? Optional.of(options.get(ServiceKeys.AUTHENTICATION_TIMEWINDOW)) : Optional.empty();
         return new EndorserService(
                 administration.open(),
                 administration,
@@ -184,28 +186,27 @@ record PeerServices(
         return new BlockEventService(
                 name -> channels.find(name).map(channel -> channel.forReadersOf(ServedChannel.BLOCK_EVENTS)),
                 name -> channels.find(name).map(channel -> channel.forReadersOf("event/FilteredBlock")),
-                Optional.of(options.settings().privateData())
-                        .filter(PrivateDataConfig::enabled)
+                Optional.of(options.settings())
+                        .filter(config -> config.get(PrivateDataKeys.ENABLED))
                         .map(config -> new PrivateDataResponses(
                                 access.clock(),
-                                Collections.max(List.of(config.pullRetryThreshold(), FIRST_PULL)),
-                                config.deliverImplicitCollectionsToAllReaders())),
+                                Collections.max(List.of(config.get(PrivateDataKeys.PULL_RETRY_THRESHOLD), FIRST_PULL)),
+                                config.get(PrivateDataKeys.DELIVER_IMPLICIT_COLLECTIONS_TO_ALL_READERS))),
                 new DeliverService.Limits(
-                        access.clock(), options.serviceSettings().authenticationTimeWindow(), boundToTls),
+                        access.clock(), options.get(ServiceKeys.AUTHENTICATION_TIMEWINDOW), boundToTls),
                 resources.services(),
                 ClientCertificates::current,
                 meters);
     }
 
     private GatewayService gateway(VisiblePeers peers, EndorserService endorser) {
-        GatewaySettings settings = options.serviceSettings().gateway();
         Optional<NodeOptions.Tls> tls = options.nodeOptions().tls();
         Connections connections = new Connections(
                 resources.netty(),
                 resources.services(),
                 new Connections.Tls(
                         tls.isPresent(), tls.map(secured -> secured.client().keyManager())),
-                connectionPolicy(settings));
+                connectionPolicy());
         runtime.atEnd(connections::close);
         connections.onUnconnected(
                 address -> runtime.loop().execute(() -> node.discovery().needRoute(address)));
@@ -216,11 +217,13 @@ record PeerServices(
                         GatewayPorts.Planner.BY_POLICIES,
                         connections,
                         endorser,
-                        options.settings().discovery().endpoint(),
+                        options.get(MembershipKeys.ENDPOINT),
                         resources.services(),
                         access.clock()),
-                new GatewayTimeouts(settings.endorsementTimeout(), settings.broadcastTimeout()),
-                options.settings().deliver().addressOverrides(),
+                new GatewayTimeouts(
+                        options.get(ServiceKeys.GATEWAY_ENDORSEMENT_TIMEOUT),
+                        options.get(ServiceKeys.GATEWAY_BROADCAST_TIMEOUT)),
+                new DeliverConfig(options.settings()).addressOverrides(),
                 new OrderedNotices(
                         runtime.loop(),
                         ordered -> node.channel(ordered.channel())
@@ -234,9 +237,9 @@ record PeerServices(
      * The gateway calls both peers and orderers, so it pings no more often than either is configured to be pinged. It waits a second longer,
      * because the default equals a Go server's minimum, and that server never forgets an early ping on an idle connection.
      */
-    private ConnectionPolicy connectionPolicy(GatewaySettings settings) {
+    private ConnectionPolicy connectionPolicy() {
         return new ConnectionPolicy(
-                settings.dialTimeout(),
+                options.get(ServiceKeys.GATEWAY_DIAL_TIMEOUT),
                 Collections.max(List.of(
                                 options.get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL),
                                 options.get(DeliveryKeys.KEEPALIVE_INTERVAL)))

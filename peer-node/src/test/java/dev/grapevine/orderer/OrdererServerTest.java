@@ -29,6 +29,7 @@ import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.BlockSink;
@@ -172,7 +173,7 @@ class OrdererServerTest {
         MemberMaterial peer = org.nodes().get(0);
         OrdererEndpoint endpoint =
                 new OrdererEndpoint("localhost:" + server.port(), msp(ordering).tlsRootPems());
-        DeliverConfig settings = DeliverConfig.defaults();
+        DeliverConfig settings = new DeliverConfig(SettingValues.DEFAULTS);
         DeliverContext context = new DeliverContext(
                 loop,
                 loop,

@@ -445,7 +445,9 @@ class AdoptionTest {
         Path directory = shadowOnce(root.resolve("shadow"));
         byte[] whole = Files.readAllBytes(blockFile());
 
-        assertRefused(options(directory).withStateDatabase(StateDatabase.COUCHDB), "has validated for LEVELDB");
+        assertRefused(
+                options(directory).with("ledger.state.stateDatabase", StateDatabase.COUCHDB),
+                "has validated for LEVELDB");
         assertRefused(options(root.resolve("absent")), "is not the directory of a shadow");
         Files.write(blockFile(), Arrays.copyOf(whole, whole.length - 1));
         assertRefused(options(directory), "has block 30 of channel lab, which the Go peer lacks");

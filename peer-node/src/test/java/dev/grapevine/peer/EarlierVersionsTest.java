@@ -9,7 +9,6 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.SignedEnvelope;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.data.Scope;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
 import dev.grapevine.ledger.access.PrivateKeyValue;
@@ -157,7 +156,7 @@ class EarlierVersionsTest {
     @Tag("full")
     void havePrivateDataAndIndexes(String version) throws Exception {
         RecordedNetwork.unpack("releases/" + version + ".zip", folder);
-        PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
+        PeerOptions options = options("node", "Org1MSP").with("ledger.state.stateDatabase", StateDatabase.COUCHDB);
         try (resources;
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
             peer.start().join();
@@ -204,7 +203,7 @@ class EarlierVersionsTest {
             StoppedPeer.restore(backups.root(), 1, folder.resolve("node/data"), Progress.NONE);
             Files.delete(LedgerFile.PRE_RESET_HEIGHT.in(folder.resolve("node/data"), new ChannelId("third")));
         }
-        PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
+        PeerOptions options = options("node", "Org1MSP").with("ledger.state.stateDatabase", StateDatabase.COUCHDB);
         try (resources;
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
             peer.start().join();
@@ -285,7 +284,7 @@ class EarlierVersionsTest {
         return PeerOptions.embedded(
                         files.resolve("msp"), new MspId(mspId), TestNetwork.freeAddress(), files.resolve("data"))
                 .withoutTls()
-                .withSettings(settings -> settings.withElection(ElectionConfig.defaults()));
+                .with("peer.gossip.useLeaderElection", false);
     }
 
     private Block ordered(ChannelId channel, int number) throws IOException {

@@ -15,7 +15,6 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.discovery.NetworkMember;
-import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -176,12 +175,7 @@ class ExclusionTest {
                         certificate.privateKey(),
                         usual.nodeOptions().provider())
                 .value();
-        NodeOptions node = usual.nodeOptions();
-        return new PeerOptions(
-                new NodeOptions(
-                        node.msp(), identity, node.provider(), node.tls(), node.listenAddress(), node.storage()),
-                usual.settings(),
-                usual.serviceSettings());
+        return usual.withIdentity(usual.nodeOptions().msp(), identity);
     }
 
     @Test

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.CommConfig;
-import dev.grapevine.peer.config.CoreYaml;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
@@ -31,25 +28,20 @@ class LargeRequestTest {
     @Test
     void reachesTheEndorserWhereTheLimitIsRaisedAndIsToldTheLimitElsewhere() throws Exception {
         try (TestNetwork network = new TestNetwork(directory)) {
-            String raised = send(network, 0, Map.of("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "120000000"));
+            String raised = send(network, 0, Map.of("peer.limits.incompleteRequestBytes", "120000000"));
             assertThat(raised).contains("unmarshal");
             assertThat(network.refusals("too-much-unfinished")).isZero();
 
             assertThat(send(network, 1, Map.of())).contains("RESOURCE_EXHAUSTED", "peer.limits.incompleteRequestBytes");
-            assertThat(send(network, 2, Map.of("CORE_PEER_MAXRECVMSGSIZE", "1000000")))
+            assertThat(send(network, 2, Map.of("peer.maxRecvMsgSize", "1000000")))
                     .contains("RESOURCE_EXHAUSTED", "1000000 bytes (peer.maxRecvMsgSize)");
             eventually(() -> assertThat(network.refusals("too-much-unfinished")).isPositive());
         }
     }
 
-    private String send(TestNetwork network, int peer, Map<String, String> variables) throws Exception {
-        Files.createDirectories(directory.resolve("msp"));
-        Path file = Files.writeString(
-                directory.resolve("core.yaml"),
-                "peer: {address: 'peer0:7051', localMspId: Org1MSP, tls: {enabled: false}}");
-        CommConfig comm = CoreYaml.read(file, variables).settings().comm();
+    private String send(TestNetwork network, int peer, Map<String, String> keys) throws Exception {
         String address = TestNetwork.freeAddress();
-        network.start(network.options(peer, address).withSettings(settings -> settings.withComm(comm)));
+        network.start(network.options(peer, address).with(keys));
         ManagedChannel connection = network.connect(address);
         try {
             return catchThrowableOfType(

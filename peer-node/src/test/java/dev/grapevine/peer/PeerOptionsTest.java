@@ -10,6 +10,9 @@ import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,9 +53,9 @@ class PeerOptionsTest {
 
         assertThat(options.nodeOptions().identity().mspId()).isEqualTo(org.mspId());
         assertThat(options.nodeOptions().listenAddress()).isEqualTo(ENDPOINT);
-        assertThat(options.settings().discovery().endpoint()).isEqualTo(ENDPOINT);
-        assertThat(options.settings().election().useLeaderElection()).isTrue();
-        assertThat(options.settings().state().enabled()).isTrue();
+        assertThat(options.get(MembershipKeys.ENDPOINT)).isEqualTo(ENDPOINT);
+        assertThat(options.get(ElectionKeys.USE_LEADER_ELECTION)).isTrue();
+        assertThat(options.get(StateTransferKeys.ENABLED)).isTrue();
         assertThat(options.nodeOptions().tls())
                 .hasValueSatisfying(tls -> assertThat(tls.clientAuthRequired()).isTrue());
     }

@@ -1,6 +1,5 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -46,7 +45,7 @@ final class PeerProcess {
             PeerOptions options = PeerOptions.embedded(
                             Path.of(arguments[0]), new MspId(arguments[1]), arguments[4], Path.of(arguments[2]))
                     .withoutTls()
-                    .withSettings(settings -> settings.withElection(follower(settings.election())));
+                    .with("peer.gossip.useLeaderElection", false);
             GossipPeer peer = GossipPeer.create(options, NodeResources.create(1, 2), Meters.NONE);
             peer.start().join();
             new PeerProcess(read(arguments[3]), peer).run();
@@ -54,16 +53,6 @@ final class PeerProcess {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);
         }
-    }
-
-    private static ElectionConfig follower(ElectionConfig usual) {
-        return new ElectionConfig(
-                false,
-                false,
-                usual.startupGracePeriod(),
-                usual.membershipSampleInterval(),
-                usual.leaderAliveThreshold(),
-                usual.leaderElectionDuration());
     }
 
     private static List<Block> read(String file) throws IOException {

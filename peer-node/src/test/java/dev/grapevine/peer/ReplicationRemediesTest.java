@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.ConfigValue;
@@ -35,8 +35,7 @@ class ReplicationRemediesTest {
     ReplicationRemediesTest(@TempDir Path directory) throws IOException {
         network = new TestNetwork(directory);
         leading = network.options(0, address)
-                .withSettings(settings ->
-                        settings.withElection(ElectionConfig.defaults().leading()));
+                .with(Map.of("peer.gossip.useLeaderElection", false, "peer.gossip.orgLeader", true));
     }
 
     private static void awaitCondition(GossipPeer peer, Condition condition) {
@@ -92,7 +91,7 @@ class ReplicationRemediesTest {
         leader.close();
         network.start(leading);
         PeerOptions following = network.options(1, TestNetwork.freeAddress(), address)
-                .withSettings(settings -> settings.withElection(ElectionConfig.defaults()))
+                .with("peer.gossip.useLeaderElection", false)
                 .with("peer.gossip.state.ordererFallback", false);
         try (GossipPeer follower = network.start(following)) {
             follower.join(network.genesis).join().value();

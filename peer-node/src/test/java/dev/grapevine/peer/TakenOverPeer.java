@@ -124,10 +124,7 @@ final class TakenOverPeer implements AutoCloseable {
     void backUpStopped(BackupRequest request) throws IOException {
         Backups.ofStopped(
                 new StoppedLedgers.Settings(
-                        data(),
-                        new MspId("Org1MSP"),
-                        options().settings(),
-                        options().serviceSettings()),
+                        data(), new MspId("Org1MSP"), options().settings()),
                 request,
                 Progress.NONE);
     }

@@ -1,61 +1,41 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.channel.GossipConfig;
-import dev.grapevine.discovery.DiscoveryConfig;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.gossipservice.GossipServiceBuilder;
-import dev.grapevine.peer.replication.PeerSettings;
-import java.time.Duration;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** Settings with which a network on one machine finds together within a second or two. */
 final class QuickSettings {
-    private static final Duration TICK = Duration.ofMillis(200);
-    private static final Duration ALIVE_EXPIRATION = Duration.ofSeconds(3);
-    private static final Duration LEADER_THRESHOLD = Duration.ofSeconds(2);
+    private static final String TICK = "200ms";
+
+    /** The keys of both a peer and a gossip service. */
+    private static final Map<String, String> KEYS = Map.of(
+            "peer.gossip.aliveTimeInterval", TICK,
+            "peer.gossip.aliveExpirationTimeout", "3s",
+            "peer.gossip.reconnectInterval", TICK,
+            "peer.gossip.publishStateInfoInterval", TICK,
+            "peer.gossip.requestStateInfoInterval", TICK,
+            "peer.gossip.election.membershipSampleInterval", TICK,
+            "peer.gossip.election.leaderElectionDuration", TICK,
+            "peer.gossip.election.startupGracePeriod", "2s",
+            "peer.gossip.election.leaderAliveThreshold", "2s");
 
     private QuickSettings() {}
 
     static GossipServiceBuilder of(GossipServiceBuilder service) {
-        Stream.of(
-                        "aliveTimeInterval",
-                        "reconnectInterval",
-                        "publishStateInfoInterval",
-                        "requestStateInfoInterval",
-                        "election.membershipSampleInterval",
-                        "election.leaderElectionDuration")
-                .forEach(key -> service.with("peer.gossip." + key, TICK));
-        return service.with("peer.gossip.aliveExpirationTimeout", ALIVE_EXPIRATION)
-                .with("peer.gossip.election.startupGracePeriod", LEADER_THRESHOLD)
-                .with("peer.gossip.election.leaderAliveThreshold", LEADER_THRESHOLD);
+        KEYS.forEach(service::with);
+        return service;
     }
 
-    static PeerSettings of(PeerSettings usual, String... bootstrap) {
-        DiscoveryConfig discovery = usual.discovery();
-        GossipConfig gossip = usual.gossip();
-        return usual.withDiscovery(new DiscoveryConfig(
-                        discovery.endpoint(),
-                        discovery.endpoint(),
-                        List.of(bootstrap),
-                        TICK,
-                        ALIVE_EXPIRATION,
-                        TICK.multipliedBy(2),
-                        discovery.maxConnectionAttempts(),
-                        discovery.msgExpirationFactor(),
-                        discovery.publishCertPeriod(),
-                        TICK,
-                        discovery.pullPeerNum(),
-                        discovery.revision(),
-                        discovery.detection()))
-                .withGossip(new GossipConfig(
-                        gossip.push(),
-                        gossip.pull(),
-                        TICK,
-                        TICK,
-                        gossip.membershipTrackerInterval(),
-                        LEADER_THRESHOLD,
-                        gossip.maxBlockCountToStore()))
-                .withElection(new ElectionConfig(true, false, LEADER_THRESHOLD, TICK, LEADER_THRESHOLD, TICK));
+    static PeerOptions of(PeerOptions peer, String... bootstrap) {
+        return peer.with(KEYS)
+                .with(Map.of(
+                        "peer.gossip.externalEndpoint", peer.get(MembershipKeys.ENDPOINT),
+                        "peer.gossip.bootstrap", List.of(bootstrap),
+                        "peer.gossip.reconnectInterval", "400ms",
+                        "peer.gossip.pullInterval", "1s",
+                        "peer.gossip.digestWaitTime", "300ms",
+                        "peer.gossip.responseWaitTime", "600ms"));
     }
 }

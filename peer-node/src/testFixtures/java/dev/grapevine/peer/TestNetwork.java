@@ -124,10 +124,10 @@ public final class TestNetwork implements AutoCloseable {
     public PeerOptions options(
             TestOrganisation organisation, MemberMaterial peer, String address, String... bootstrap) {
         Path files = organisation.folder(peer);
-        return PeerOptions.embedded(
+        PeerOptions options = PeerOptions.embedded(
                         files.resolve("msp"), organisation.mspId(), address, folder.resolve("storage-" + peer.name()))
-                .withTls(files.resolve("tls"))
-                .withSettings(settings -> QuickSettings.of(settings, bootstrap));
+                .withTls(files.resolve("tls"));
+        return QuickSettings.of(options, bootstrap);
     }
 
     public PeerOptions options(int peer, String address, String... bootstrap) {

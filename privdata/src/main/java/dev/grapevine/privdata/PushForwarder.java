@@ -16,6 +16,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
 import java.util.Comparator;
@@ -77,7 +78,7 @@ public final class PushForwarder {
             Consumer<String> failures) {}
 
     public PushForwarder(
-            ChannelId channel, Ports ports, PrivateDataConfig config, ChannelMembers members, AnchorContacts anchors) {
+            ChannelId channel, Ports ports, SettingValues config, ChannelMembers members, AnchorContacts anchors) {
         this.channel = channel;
         this.ports = ports;
         this.members = members;

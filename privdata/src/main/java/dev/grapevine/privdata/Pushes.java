@@ -3,6 +3,7 @@ package dev.grapevine.privdata;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
@@ -43,10 +44,10 @@ public final class Pushes {
     private final Duration timeout;
     private final Map<RemotePeer, Long> failedAt = new HashMap<>();
 
-    public Pushes(Scheduler scheduler, ChannelMembers members, PrivateDataConfig config) {
+    public Pushes(Scheduler scheduler, ChannelMembers members, SettingValues config) {
         this.scheduler = scheduler;
         this.members = members;
-        Duration configured = config.values().get(PrivateDataKeys.PUSH_ACK_TIMEOUT);
+        Duration configured = config.get(PrivateDataKeys.PUSH_ACK_TIMEOUT);
         this.timeout =
                 configured.compareTo(Duration.ZERO) > 0 ? configured : PrivateDataKeys.PUSH_ACK_TIMEOUT.defaultValue();
     }

@@ -1,5 +1,7 @@
 package dev.grapevine.state;
 
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.PeriodicTasks;
 import dev.grapevine.proto.time.Scheduler;
 
@@ -10,7 +12,7 @@ import dev.grapevine.proto.time.Scheduler;
  */
 final class AntiEntropy {
     private final PeriodicTasks periodic;
-    private final StateConfig config;
+    private final SettingValues config;
     private final Runnable goOn;
     private final Runnable ask;
 
@@ -20,7 +22,7 @@ final class AntiEntropy {
      * @param goOn moves the chain on as far as the blocks that are here allow
      * @param ask asks for those that are missing
      */
-    AntiEntropy(Scheduler scheduler, StateConfig config, Runnable goOn, Runnable ask) {
+    AntiEntropy(Scheduler scheduler, SettingValues config, Runnable goOn, Runnable ask) {
         this.periodic = new PeriodicTasks(scheduler);
         this.config = config;
         this.goOn = goOn;
@@ -28,9 +30,9 @@ final class AntiEntropy {
     }
 
     void start() {
-        periodic.every(config.checkInterval(), goOn);
-        if (config.enabled()) {
-            periodic.every(config.checkInterval(), ask);
+        periodic.every(config.get(StateTransferKeys.CHECK_INTERVAL), goOn);
+        if (config.get(StateTransferKeys.ENABLED)) {
+            periodic.every(config.get(StateTransferKeys.CHECK_INTERVAL), ask);
         }
     }
 

@@ -5,6 +5,8 @@ import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_BLOCKS_REFUS
 
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +24,7 @@ final class BlockAdmission {
     private record Waiting(VerifiedBlock block, Ledger.Arrival arrival, Runnable whenRoom) {}
 
     private final StateContext context;
-    private final StateConfig config;
+    private final SettingValues config;
     private final PayloadBuffer buffer;
     private final CommitPipeline pipeline;
     private final StreamClaim lane;
@@ -36,7 +38,7 @@ final class BlockAdmission {
 
     BlockAdmission(
             StateContext context,
-            StateConfig config,
+            SettingValues config,
             PayloadBuffer buffer,
             CommitPipeline pipeline,
             StreamClaim lane,
@@ -72,7 +74,9 @@ final class BlockAdmission {
 
     private int gossipReach() {
         boolean roomy = buffer.isMostlyFree();
-        return roomy ? Math.max(GOSSIP_REACH, config.blockBufferSize()) : config.blockBufferSize();
+        return roomy
+                ? Math.max(GOSSIP_REACH, config.get(StateTransferKeys.BLOCK_BUFFER_SIZE))
+                : config.get(StateTransferKeys.BLOCK_BUFFER_SIZE);
     }
 
     /** The first gossiped block that is too far ahead to be taken now. */
@@ -93,8 +97,8 @@ final class BlockAdmission {
      * @param whenRoom run once when the next one may come: at once, or when the buffer has emptied. Never run after a halt
      */
     void delivered(VerifiedBlock block, Ledger.Arrival arrival, Runnable whenRoom) {
-        if (config.nonBlockingCommitMode()) {
-            pushWithin(config.blockBufferSize(), block, arrival);
+        if (config.get(StateTransferKeys.NON_BLOCKING_COMMIT_MODE)) {
+            pushWithin(config.get(StateTransferKeys.BLOCK_BUFFER_SIZE), block, arrival);
             whenRoom.run();
             return;
         }
@@ -154,8 +158,9 @@ final class BlockAdmission {
         }
         PayloadBuffer.Push judgement = buffer.judge(block.number());
         boolean waitsForOthers = buffer.peek() == null && lane.isBeyond(buffer.next());
-        boolean roomy =
-                waitsForOthers || buffer.size() <= 2 * config.blockBufferSize() || block.number() == buffer.next();
+        boolean roomy = waitsForOthers
+                || buffer.size() <= 2 * config.get(StateTransferKeys.BLOCK_BUFFER_SIZE)
+                || block.number() == buffer.next();
         return judgement == PayloadBuffer.Push.ADDED
                 ? roomy && buffer.hasBytesFor(block)
                 : judgement != PayloadBuffer.Push.TOO_FAR_AHEAD;

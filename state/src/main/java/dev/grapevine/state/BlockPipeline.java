@@ -10,6 +10,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Call;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class BlockPipeline implements BlockEntrance {
     private static final long MIN_CHARGE_BYTES = 4096;
 
     final StateContext context;
-    final StateConfig config;
+    final SettingValues config;
     final Ledger ledger;
     final PayloadBuffer buffer;
     final PrematureBlocks premature;
@@ -60,7 +61,7 @@ public final class BlockPipeline implements BlockEntrance {
      * @param ledger holds at least the block that the channel was joined with
      * @throws IllegalArgumentException if the ledger is empty
      */
-    public BlockPipeline(StateContext context, StateConfig config, Ledger ledger, ConfigurationGate gate) {
+    public BlockPipeline(StateContext context, SettingValues config, Ledger ledger, ConfigurationGate gate) {
         if (ledger.height() == 0) {
             throw new IllegalArgumentException("the ledger of " + context.channel()
                     + " is empty; store the block the channel was joined with before starting state transfer");

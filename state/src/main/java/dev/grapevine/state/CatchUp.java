@@ -2,6 +2,8 @@ package dev.grapevine.state;
 
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_REQUESTS_SENT;
 
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +55,7 @@ final class CatchUp {
     private static final int RELUCTANT_TIMEOUTS = 4;
 
     private final StateContext context;
-    private final StateConfig config;
+    private final SettingValues config;
     private final ChannelPeers peers;
     private final PayloadBuffer buffer;
     private final PrematureBlocks premature;
@@ -69,7 +71,7 @@ final class CatchUp {
 
     CatchUp(
             StateContext context,
-            StateConfig config,
+            SettingValues config,
             ChannelPeers peers,
             PayloadBuffer buffer,
             PrematureBlocks premature,
@@ -181,7 +183,7 @@ final class CatchUp {
         long allowed =
                 races ? border.racers().map(racers -> racers.last() - first + 1).orElse(1L) : run.length();
         int length = (int) Math.min(run.length(), allowed);
-        long bytes = size.mean() * Math.min(length, config.batchSize() + 1);
+        long bytes = size.mean() * Math.min(length, config.get(StateTransferKeys.BATCH_SIZE) + 1);
         Optional<Sources.Offer> best = sources.best(border.sources(way, first, offers), first, bytes);
         if (best.isEmpty()) {
             return null;
@@ -197,7 +199,7 @@ final class CatchUp {
     private int longest(Sources.Offer offer) {
         int longest = offer.candidate().revision() > 0
                 ? size.blocksIn(StateServer.LONG_RESPONSE_BYTES, StateServer.LONG_RANGE)
-                : size.blocksIn(FABRIC_ANSWER_BYTES, config.batchSize() + 1);
+                : size.blocksIn(FABRIC_ANSWER_BYTES, config.get(StateTransferKeys.BATCH_SIZE) + 1);
         return offer.source().length(longest, size.mean(), context.scheduler().nanoTime());
     }
 
@@ -219,7 +221,7 @@ final class CatchUp {
 
     /** Nanoseconds until a source that does not answer loses the range to another one; longer each time it is late. */
     private long patience(Source source, long bytes, long now) {
-        long most = config.responseTimeout().toNanos() / 4;
+        long most = config.get(StateTransferKeys.RESPONSE_TIMEOUT).toNanos() / 4;
         long usual = Math.max(LEAST_PATIENCE, source.expectedTime(bytes, most, now));
         return Math.min(most, usual << Math.min(source.overdue(), MAX_DOUBLINGS));
     }
@@ -235,7 +237,7 @@ final class CatchUp {
     /** Takes ranges away from late sources, and gives up requests that have timed out. */
     void look() {
         long now = context.scheduler().nanoTime();
-        long timeout = config.responseTimeout().toNanos();
+        long timeout = config.get(StateTransferKeys.RESPONSE_TIMEOUT).toNanos();
 
         List<Source> sending = table.fetches().stream()
                 .map(Fetch::source)
@@ -290,7 +292,8 @@ final class CatchUp {
         int timeouts = hasUnasked || sources.hasMeasuredBeside(fetch.source()) ? RELUCTANT_TIMEOUTS : 1;
         return fetch.range().contains(buffer.next())
                 && now - fetch.awaitedSince()
-                        >= timeouts * config.responseTimeout().toNanos();
+                        >= timeouts
+                                * config.get(StateTransferKeys.RESPONSE_TIMEOUT).toNanos();
     }
 
     private void lose(Fetch fetch, long now, String reason) {
@@ -321,13 +324,13 @@ final class CatchUp {
 
     /** Whether somebody else may be asked too; the last of {@code maxRetries} further ones keeps the range until its timeout. */
     private boolean mayLose(Fetch fetch) {
-        return !fetch.isOverdue() && table.lostBy(fetch.range().first()) <= config.maxRetries();
+        return !fetch.isOverdue() && table.lostBy(fetch.range().first()) <= config.get(StateTransferKeys.MAX_RETRIES);
     }
 
     /** Nanoseconds until {@link #look} has something to do; empty when nothing is waited for. */
     Optional<Long> nextLook() {
         long now = context.scheduler().nanoTime();
-        long timeout = config.responseTimeout().toNanos();
+        long timeout = config.get(StateTransferKeys.RESPONSE_TIMEOUT).toNanos();
         Optional<Long> answer = table.fetches().stream()
                 .map(fetch -> mayLose(fetch) ? fetch.lateAt() - now : fetch.progressAt() + timeout - now)
                 .min(Long::compare)
@@ -339,7 +342,7 @@ final class CatchUp {
 
     /** Begins a stream of the ordering service with the first block that is neither here nor on its way; returns its number. */
     long beginStream() {
-        if (config.nonBlockingCommitMode()) {
+        if (config.get(StateTransferKeys.NON_BLOCKING_COMMIT_MODE)) {
             return buffer.next();
         }
         long first = missing(buffer.next() + buffer.capacity())

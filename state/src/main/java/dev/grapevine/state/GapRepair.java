@@ -1,5 +1,7 @@
 package dev.grapevine.state;
 
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.lag.Heights;
@@ -21,7 +23,7 @@ final class GapRepair {
     private static final int STRANDED = 2;
 
     private final Scheduler scheduler;
-    private final StateConfig config;
+    private final SettingValues config;
     private final PayloadBuffer buffer;
     private final Sources sources;
     private final CatchUp catchUp;
@@ -37,7 +39,7 @@ final class GapRepair {
 
     GapRepair(
             Scheduler scheduler,
-            StateConfig config,
+            SettingValues config,
             PayloadBuffer buffer,
             Sources sources,
             CatchUp catchUp,
@@ -99,7 +101,8 @@ final class GapRepair {
         if (halt.isHalted() || Long.compareUnsigned(end, buffer.next()) <= 0 || !notices.add(end, now)) {
             return;
         }
-        boolean outOfReach = Long.compareUnsigned(end - buffer.next(), config.blockBufferSize()) > 0;
+        boolean outOfReach =
+                Long.compareUnsigned(end - buffer.next(), config.get(StateTransferKeys.BLOCK_BUFFER_SIZE)) > 0;
         if (outOfReach && !delay.isReceiving(now)) {
             roundNow();
         } else {

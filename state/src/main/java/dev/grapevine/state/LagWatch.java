@@ -1,5 +1,6 @@
 package dev.grapevine.state;
 
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.state.lag.Heights;
 import dev.grapevine.state.lag.OrganisationLag;
@@ -127,7 +128,7 @@ final class LagWatch {
                             + " joined from a later snapshot, or do not respond. {}",
                     blocks.context.channel(),
                     next,
-                    blocks.config.ordererFallback()
+                    blocks.config.get(StateTransferKeys.ORDERER_FALLBACK)
                             ? "This peer pulls from the ordering service until a peer can serve it"
                             : "Only a leader asks the ordering service, since peer.gossip.state.ordererFallback is false");
         } else if (unserved && !unservedNow) {

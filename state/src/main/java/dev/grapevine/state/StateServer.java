@@ -8,6 +8,8 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RequestQueue;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.Call;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,7 +39,7 @@ final class StateServer {
 
     private final Logger log = LoggerFactory.getLogger(StateServer.class);
     private final StateContext context;
-    private final StateConfig config;
+    private final SettingValues config;
     private final Ledger ledger;
     private final BlockAttachments attachments;
     private final RequestQueue<Waiting> queue;
@@ -45,14 +47,14 @@ final class StateServer {
     /** A slow archive must not delay the peers that ask for recent blocks. */
     private final RequestQueue<Waiting> forArchived;
 
-    StateServer(StateContext context, StateConfig config, Ledger ledger, BlockAttachments attachments) {
+    StateServer(StateContext context, SettingValues config, Ledger ledger, BlockAttachments attachments) {
         this.context = context;
         this.config = config;
         this.ledger = ledger;
         this.attachments = attachments;
         Meters.Counter superseded = GOSSIP_DROPPED.in(context.meters(), "state-request-superseded");
-        this.queue = new RequestQueue<>(config.channelSize(), this::read, superseded);
-        this.forArchived = new RequestQueue<>(config.channelSize(), this::read, superseded);
+        this.queue = new RequestQueue<>(config.get(StateTransferKeys.CHANNEL_SIZE), this::read, superseded);
+        this.forArchived = new RequestQueue<>(config.get(StateTransferKeys.CHANNEL_SIZE), this::read, superseded);
     }
 
     /** Whether the range is in order, and at most {@code batchSize} plus one blocks or {@link #LONG_RANGE}. */
@@ -66,13 +68,17 @@ final class StateServer {
     /** Queues a request of a peer that may read the channel; an invalid one is dropped, and so is any while too many of others wait. */
     void handle(PkiId peer, long nonce, RemoteStateRequest request, Consumer<SignedGossipMessage> respond) {
         RequestQueue<Waiting> waiting = ledger.isArchived(request.getStartSeqNum()) ? forArchived : queue;
-        if (!isValid(request, config.batchSize())) {
+        if (!isValid(request, config.get(StateTransferKeys.BATCH_SIZE))) {
             reject(
                     peer,
                     "bad-state-request",
-                    "a range must be in order and span at most " + Math.max(config.batchSize() + 1, LONG_RANGE));
+                    "a range must be in order and span at most "
+                            + Math.max(config.get(StateTransferKeys.BATCH_SIZE) + 1, LONG_RANGE));
         } else if (!waiting.add(peer, new Waiting(peer, nonce, request, respond))) {
-            reject(peer, "state-requests-full", config.channelSize() + " state requests are already queued");
+            reject(
+                    peer,
+                    "state-requests-full",
+                    config.get(StateTransferKeys.CHANNEL_SIZE) + " state requests are already queued");
         }
     }
 
@@ -91,7 +97,7 @@ final class StateServer {
         long last = Long.compareUnsigned(next.request().getEndSeqNum(), top) < 0
                 ? next.request().getEndSeqNum()
                 : top;
-        boolean isLong = next.request().getEndSeqNum() - first > config.batchSize();
+        boolean isLong = next.request().getEndSeqNum() - first > config.get(StateTransferKeys.BATCH_SIZE);
         long most = isLong ? LONG_RESPONSE_BYTES : room();
         Call.<List<ByteString>>make(
                 context.scheduler()::execute,

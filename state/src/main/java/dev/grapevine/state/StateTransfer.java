@@ -3,6 +3,8 @@ package dev.grapevine.state;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.lag.Heights;
 import dev.grapevine.state.lag.StragglerWarning;
 import java.util.List;
@@ -35,7 +37,7 @@ public final class StateTransfer {
             BlockPipeline blocks, ChannelPeers peers, BlockAttachments attachments, boolean dependsOnOthers) {
         this.context = blocks.context;
         this.blocks = blocks;
-        StateConfig config = blocks.config;
+        SettingValues config = blocks.config;
         Sources sources = new Sources(peers, context.scheduler());
         RangeTable table = blocks.requested;
         BlockSize size = new BlockSize();
@@ -60,7 +62,8 @@ public final class StateTransfer {
         this.server = new StateServer(context, config, blocks.ledger, attachments);
         this.antiEntropy = new AntiEntropy(context.scheduler(), config, blocks::resume, repair::roundNow);
         this.lagWatch = new LagWatch(blocks, sources, gauge);
-        StragglerWarning straggler = new StragglerWarning(context.channel(), config.enabled(), dependsOnOthers);
+        StragglerWarning straggler =
+                new StragglerWarning(context.channel(), config.get(StateTransferKeys.ENABLED), dependsOnOthers);
         blocks.onVerified((source, block) -> {
             if (source == BlockSource.GOSSIP || source == BlockSource.PROGRAM) {
                 straggler.received(block.number(), blocks.ledger.height());
@@ -137,7 +140,7 @@ public final class StateTransfer {
 
     /** Whether this peer should pull from the ordering service even as a follower, because no peer serves its next block. */
     public boolean needsOrderer() {
-        return blocks.config.ordererFallback() && (lagWatch.isUnserved() || catchUp.lacksRival());
+        return blocks.config.get(StateTransferKeys.ORDERER_FALLBACK) && (lagWatch.isUnserved() || catchUp.lacksRival());
     }
 
     /** Whether this peer is so far behind others of its zone that they cannot rely on it for new blocks. */

@@ -2,8 +2,8 @@ package dev.grapevine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,8 +89,8 @@ class BlockAdmissionTest {
 
     @Test
     void dropsOrderersBlocksInsteadOfWaitingInTheNonBlockingMode() {
-        Peer peer = network.peer(
-                "peer", 1, Changed.with(StateConfig.defaults(), StateTransferKeys.NON_BLOCKING_COMMIT_MODE, true));
+        Peer peer =
+                network.peer("peer", 1, SettingValues.DEFAULTS.with(StateTransferKeys.NON_BLOCKING_COMMIT_MODE, true));
 
         peer.pipeline.addDelivered(network.chain.block(50), () -> welcomed.add(50));
 

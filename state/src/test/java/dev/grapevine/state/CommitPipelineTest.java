@@ -13,6 +13,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,7 +140,7 @@ class CommitPipelineTest {
         BlockVerification.Check strict = (channel, number, block) -> number == refused
                 ? new BlockVerdict.Refused(new Rejection("no-longer-allowed", "its signer was removed"))
                 : holder[0].trust.verifyBlock(channel, number, block);
-        holder[0] = new Peer(network, "strict", 1, StateConfig.defaults(), strict);
+        holder[0] = new Peer(network, "strict", 1, SettingValues.DEFAULTS, strict);
         return holder[0];
     }
 
@@ -251,7 +252,7 @@ class CommitPipelineTest {
                 Meters.NONE,
                 new RejectionLog(peer.node, Meters.NONE));
 
-        assertThatThrownBy(() -> new BlockPipeline(context, StateConfig.defaults(), empty, peer))
+        assertThatThrownBy(() -> new BlockPipeline(context, SettingValues.DEFAULTS, empty, peer))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("mychannel");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,7 @@ class LargeBlockTest {
     @Test
     void stateTransferTakesALargeBlockThatArrivesAfterTheTimeout() {
         network.peer("source", 3);
-        peer.slowness = StateConfig.defaults().responseTimeout().plusSeconds(2);
+        peer.slowness = StateTransferKeys.RESPONSE_TIMEOUT.defaultValue().plusSeconds(2);
         network.start();
 
         assertThat(network.allReach(3, Duration.ofMinutes(2))).isTrue();

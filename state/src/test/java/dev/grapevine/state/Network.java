@@ -2,6 +2,7 @@ package dev.grapevine.state;
 
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,14 +35,14 @@ final class Network {
         this.random = time.newRandom();
     }
 
-    Peer peer(String name, int height, StateConfig config) {
+    Peer peer(String name, int height, SettingValues config) {
         Peer peer = new Peer(this, name, height, config);
         peers.put(peer.id, peer);
         return peer;
     }
 
     Peer peer(String name, int height) {
-        return peer(name, height, StateConfig.defaults());
+        return peer(name, height, SettingValues.DEFAULTS);
     }
 
     void start() {

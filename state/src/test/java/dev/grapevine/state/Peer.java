@@ -11,6 +11,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,11 +75,11 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
 
     private final Network network;
 
-    Peer(Network network, String name, int height, StateConfig config) {
+    Peer(Network network, String name, int height, SettingValues config) {
         this(network, name, height, config, null);
     }
 
-    Peer(Network network, String name, int height, StateConfig config, BlockVerification.@Nullable Check check) {
+    Peer(Network network, String name, int height, SettingValues config, BlockVerification.@Nullable Check check) {
         this.network = network;
         this.node = network.time.newNode();
         this.id = ModelledCrypto.identity(Chain.ORG, name).pkiId();

@@ -7,6 +7,7 @@ import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Blocks that the embedding program hands over. */
 class ProgramBlocksTest {
     private final Network network = new Network(1, Chain.of(5000));
-    private final Peer peer = new Peer(network, "peer", 1, StateConfig.defaults(), this::check);
+    private final Peer peer = new Peer(network, "peer", 1, SettingValues.DEFAULTS, this::check);
     private final List<Verdict<Long>> answers = new ArrayList<>();
     private int checks;
 

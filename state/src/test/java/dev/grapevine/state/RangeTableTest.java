@@ -11,6 +11,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.BitSet;
@@ -52,7 +53,7 @@ class RangeTableTest {
             @Override
             public void send(SignedGossipMessage message, PkiId peer) {}
         };
-        StateConfig config = StateConfig.defaults();
+        SettingValues config = SettingValues.DEFAULTS;
         PrematureBlocks premature = new PrematureBlocks(context.waiting());
         Sources sources = new Sources(peers, node);
         return new CatchUp(

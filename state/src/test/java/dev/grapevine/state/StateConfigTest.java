@@ -3,7 +3,7 @@ package dev.grapevine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.lag.StragglerWarning;
 import java.time.Duration;
@@ -14,21 +14,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StateConfigTest {
     @Test
     void hasFabricsDefaults() {
-        StateConfig config = StateConfig.defaults();
+        SettingValues config = SettingValues.DEFAULTS;
 
-        assertThat(config.enabled()).isFalse();
-        assertThat(config.checkInterval()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(config.responseTimeout()).isEqualTo(Duration.ofSeconds(3));
-        assertThat(config.batchSize()).isEqualTo(10);
-        assertThat(config.maxRetries()).isEqualTo(3);
-        assertThat(config.blockBufferSize()).isEqualTo(20);
-        assertThat(config.channelSize()).isEqualTo(100);
-        assertThat(config.nonBlockingCommitMode()).isFalse();
+        assertThat(config.get(StateTransferKeys.ENABLED)).isFalse();
+        assertThat(config.get(StateTransferKeys.CHECK_INTERVAL)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(config.get(StateTransferKeys.RESPONSE_TIMEOUT)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(config.get(StateTransferKeys.BATCH_SIZE)).isEqualTo(10);
+        assertThat(config.get(StateTransferKeys.MAX_RETRIES)).isEqualTo(3);
+        assertThat(config.get(StateTransferKeys.BLOCK_BUFFER_SIZE)).isEqualTo(20);
+        assertThat(config.get(StateTransferKeys.CHANNEL_SIZE)).isEqualTo(100);
+        assertThat(config.get(StateTransferKeys.NON_BLOCKING_COMMIT_MODE)).isFalse();
     }
 
     @Test
     void namesTheKeyThatIsWrong() {
-        assertThatThrownBy(() -> Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, -1))
+        assertThatThrownBy(() -> SettingValues.DEFAULTS.with(StateTransferKeys.CHANNEL_SIZE, -1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("peer.gossip.state.channelSize is -1");
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ class StateServerTest {
 
     @Test
     void leavesOutTheTransactionsIfOnlyTheResultIsRequested() throws InvalidProtocolBufferException {
-        StateServer results = new StateServer(server.context, StateConfig.defaults(), server.ledger, server);
+        StateServer results = new StateServer(server.context, SettingValues.DEFAULTS, server.ledger, server);
         Block whole = Block.parseFrom(network.chain.blocks().get(3));
 
         results.handle(asker.id, 42, ResultRequest.of(3), answer -> answers.add(answer.message()));
@@ -111,7 +111,7 @@ class StateServerTest {
                 }
             }
         };
-        StateServer pruned = new StateServer(server.context, StateConfig.defaults(), stuckBelowTen, server);
+        StateServer pruned = new StateServer(server.context, SettingValues.DEFAULTS, stuckBelowTen, server);
 
         for (long first : List.of(1L, 2L, 3L, 15L)) {
             RemoteStateRequest request = RemoteStateRequest.newBuilder()
@@ -200,8 +200,7 @@ class StateServerTest {
 
     @Test
     void servesNobodyWhenTheQueueHasNoPlaces() {
-        Peer closed =
-                network.peer("closed", 20, Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0));
+        Peer closed = network.peer("closed", 20, SettingValues.DEFAULTS.with(StateTransferKeys.CHANNEL_SIZE, 0));
         closed.receive(asker, Fetch.request(Chain.CHANNEL, 1, new BlockRange(1, 2)));
         settle();
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -325,7 +327,7 @@ class StateTransferTest {
     @Test
     void thePeriodicRoundFindsWhatNobodyAnnounced() {
         Network network = new Network(16, Chain.of(30));
-        Peer late = network.peer("late", 1, StateConfig.defaults().withEnabled(true));
+        Peer late = network.peer("late", 1, SettingValues.DEFAULTS.with(StateTransferKeys.ENABLED, true));
         late.node.execute(late.state::start);
         network.time.runFor(Duration.ofSeconds(1));
         network.peer("a", 30);

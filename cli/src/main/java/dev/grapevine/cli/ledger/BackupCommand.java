@@ -15,6 +15,7 @@ import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.backup.Verification;
 import dev.grapevine.ledger.backup.Verification.VerifiedLedger;
 import dev.grapevine.ledger.takeover.GoPeerLock;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.maintenance.Backups;
 import dev.grapevine.peer.maintenance.StoppedLedgers;
@@ -141,10 +142,7 @@ final class BackupCommand implements Callable<Integer> {
     private BackupResult ofStopped(BackupRequest request) {
         PeerConfiguration configuration = NodeCommand.configuration(config);
         PeerUser.toChange(NodeCommand.coreYaml(config), configuration)
-                .filling(configuration
-                        .services()
-                        .backups()
-                        .rootFor(configuration.node().fileSystemPath()))
+                .filling(LedgerSettings.backups(configuration.node().fileSystemPath(), configuration.settings()))
                 .become();
         return attempt(
                 node.output(),

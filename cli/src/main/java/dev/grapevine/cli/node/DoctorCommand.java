@@ -80,7 +80,7 @@ public final class DoctorCommand implements Callable<Integer> {
         if (takeover == null ? check.isDue() : takeover) {
             check.checkConfiguration();
             PeerUser user = PeerUser.toRead(coreYaml, goPeer.configuration());
-            goPeer.configuration().services().get(LedgerKeys.SHADOW_DIR).ifPresent(user::reading);
+            goPeer.configuration().settings().get(LedgerKeys.SHADOW_DIR).ifPresent(user::reading);
             user.become();
             return output.during(check::progress, check::run);
         }

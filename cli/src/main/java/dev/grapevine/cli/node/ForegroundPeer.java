@@ -77,7 +77,7 @@ final class ForegroundPeer {
             WarmUp warmUp = new WarmUp(service::work, service::warmUpHold, HeapTrimmer::shrink);
             Termination.Start start = () -> {
                 start(service, configuration.node());
-                if (configuration.services().get(OperationsKeys.WARM_UP_ENABLED)) {
+                if (configuration.settings().get(OperationsKeys.WARM_UP_ENABLED)) {
                     warmUp.start();
                 }
             };

@@ -20,6 +20,7 @@ import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.io.UncheckedIOException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -160,7 +161,7 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own) {
      * only a channel may have its intermediate CA. The CAs cover a running peer whose files have been renewed.
      */
     private Connection openOwn() {
-        String advertised = configuration.settings().discovery().endpoint();
+        String advertised = configuration.settings().discovery().get(MembershipKeys.ENDPOINT);
         return open(
                 Doctor.fromHere(configuration.listenAddress()),
                 advertised.substring(0, advertised.lastIndexOf(':')),

@@ -6,6 +6,7 @@ import dev.grapevine.cli.user.UserChoice.Nobody;
 import dev.grapevine.cli.user.UserChoice.OwnerOf;
 import dev.grapevine.cli.user.UserChoice.Result;
 import dev.grapevine.ledger.rocks.RocksLibrary;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
@@ -75,7 +76,7 @@ public final class PeerUser {
     /** As {@link #toRead(Path, PeerConfiguration)}. A change of the ledgers also cleans up the snapshots. */
     public static PeerUser toChange(Path coreYaml, PeerConfiguration configuration) {
         PeerUser user = toChange(configuration.node().fileSystemPath()).configured(coreYaml, configuration);
-        configuration.services().snapshots().ifPresent(user.alsoWritten::add);
+        configuration.settings().get(LedgerKeys.SNAPSHOTS_ROOT_DIR).ifPresent(user.alsoWritten::add);
         return user;
     }
 
@@ -90,9 +91,9 @@ public final class PeerUser {
 
     private PeerUser configured(Path file, PeerConfiguration configuration) {
         coreYaml = file;
-        configuration.services().snapshots().ifPresent(this::reading);
-        configuration.services().get(LedgerKeys.RETENTION_ARCHIVE_DIR).ifPresent(this::reading);
-        return reading(configuration.services().backups().rootFor(directory));
+        configuration.settings().get(LedgerKeys.SNAPSHOTS_ROOT_DIR).ifPresent(this::reading);
+        configuration.settings().get(LedgerKeys.RETENTION_ARCHIVE_DIR).ifPresent(this::reading);
+        return reading(LedgerSettings.backups(directory, configuration.settings()));
     }
 
     /** Names another path that the command reads. */

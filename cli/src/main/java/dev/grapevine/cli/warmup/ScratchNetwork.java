@@ -21,15 +21,14 @@ import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.peer.config.ServiceSettings;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -42,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -143,13 +143,13 @@ final class ScratchNetwork {
                 Optional.of(new NodeOptions.Tls(secured, secured, true, List.of(tlsAuthority.pem()), List.of(), false)),
                 address,
                 directory.resolve(name));
-        PeerSettings usual = PeerSettings.replicating(address);
-        PeerSettings settings = leader.isEmpty()
-                ? usual.withElection(ElectionConfig.defaults().leading())
-                : usual.withElection(ElectionConfig.defaults())
-                        .withDiscovery(usual.discovery().withBootstrap(address(leader.get())));
-        GossipPeer peer = GossipPeer.create(
-                new PeerOptions(node, settings, ServiceSettings.defaults()), resources, new PrometheusMeters());
+        PeerOptions options = PeerOptions.embedded(node)
+                .with(Map.of(
+                        ElectionKeys.USE_LEADER_ELECTION.name(), false,
+                        ElectionKeys.ORG_LEADER.name(), leader.isEmpty(),
+                        MembershipKeys.BOOTSTRAP.name(),
+                                leader.map(ScratchNetwork::address).orElse("")));
+        GossipPeer peer = GossipPeer.create(options, resources, new PrometheusMeters());
         closer.register(peer::close);
         peer.start().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         return peer;

@@ -27,10 +27,6 @@ import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.peer.config.ChaincodeSettings;
-import dev.grapevine.peer.config.ServiceSettings;
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Hex;
@@ -42,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -73,8 +70,15 @@ final class ChaincodeNetwork implements AutoCloseable {
     static final ChannelId CHANNEL = new ChannelId("lab");
     static final int ORG2_CONCURRENCY = 10;
 
-    private static final ChaincodeSettings STRICT_CHAINCODES =
-            new ChaincodeSettings(Duration.ofSeconds(3), Duration.ofMinutes(1), 100_000, 0, 1, true);
+    private static final Map<String, ?> STRICT_CHAINCODES = Map.of(
+            "chaincode.executetimeout",
+            "3s",
+            "chaincode.startuptimeout",
+            "1m",
+            "ledger.state.totalQueryLimit",
+            100_000,
+            "peer.handlers.authFilters",
+            List.of("TimeWindowCheck"));
 
     final NetworkDescription material;
     final Peer org1;
@@ -100,9 +104,9 @@ final class ChaincodeNetwork implements AutoCloseable {
         this.launch = launch;
         this.database = database;
         this.folder = folder;
-        org1 = new Peer(1, 0, ServiceSettings.defaults());
-        org2 = new Peer(2, 0, settings(ORG2_CONCURRENCY, ChaincodeSettings.defaults()));
-        strict = new Peer(1, 1, settings(ServiceSettings.defaults().endorserConcurrency(), STRICT_CHAINCODES));
+        org1 = new Peer(1, 0, Map.of());
+        org2 = new Peer(2, 0, Map.of("peer.limits.concurrency.endorserService", ORG2_CONCURRENCY));
+        strict = new Peer(1, 1, STRICT_CHAINCODES);
         material = NetworkDescription.local(folder.resolve("crypto"), 2, 2)
                 .withOrderers(new Endpoint("localhost", Ports.free()))
                 .withAnchorPeers(1, org1.endpoint);
@@ -123,20 +127,6 @@ final class ChaincodeNetwork implements AutoCloseable {
         eventually(() -> assertThat(peers())
                 .allSatisfy(
                         peer -> assertThat(peer.running.peers(CHANNEL).join()).hasSize(2)));
-    }
-
-    private static ServiceSettings settings(int concurrency, ChaincodeSettings chaincodes) {
-        ServiceSettings usual = ServiceSettings.defaults();
-        return new ServiceSettings(
-                usual.authenticationTimeWindow(),
-                concurrency,
-                usual.deliverConcurrency(),
-                usual.gateway(),
-                true,
-                false,
-                usual.stateDatabase(),
-                usual.snapshots(),
-                chaincodes);
     }
 
     private List<Peer> peers() {
@@ -254,12 +244,12 @@ final class ChaincodeNetwork implements AutoCloseable {
         final String address = endpoint.toString();
         final PrometheusMeters meters = new PrometheusMeters();
         GossipPeer running;
-        PrivateDataConfig privateData = PrivateDataConfig.defaults();
+        Map<String, ?> privateData = Map.of();
         private final int organisation;
         private final int number;
-        private final ServiceSettings services;
+        private final Map<String, ?> services;
 
-        Peer(int organisation, int number, ServiceSettings services) throws IOException {
+        Peer(int organisation, int number, Map<String, ?> services) throws IOException {
             this.organisation = organisation;
             this.number = number;
             this.services = services;
@@ -281,9 +271,10 @@ final class ChaincodeNetwork implements AutoCloseable {
             PeerOptions embedded = PeerSpec.of(member(), endpoint, storage())
                     .with("peer.gossip.bootstrap", organisation == 1 ? org1.address : address)
                     .options();
-            PeerSettings settings = embedded.settings().withPrivateData(privateData);
             running = GossipPeer.create(
-                    new PeerOptions(embedded.nodeOptions(), settings, services.withStateDatabase(database))
+                    embedded.with(services)
+                            .with(privateData)
+                            .with("ledger.state.stateDatabase", database)
                             .withLaunch(launch),
                     resources,
                     meters);

@@ -18,8 +18,6 @@ import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.SendCriteria;
-import dev.grapevine.privdata.PrivateDataConfig;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.health.Provokes;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import io.grpc.stub.StreamObserver;
@@ -185,7 +183,7 @@ class PrivateDataOnPeersTest {
         return first.orTimeout(1, TimeUnit.MINUTES).whenCompleteAsync((response, failure) -> connection.close());
     }
 
-    private static void restart(ChaincodeNetwork.Peer peer, PrivateDataConfig config) {
+    private static void restart(ChaincodeNetwork.Peer peer, Map<String, ?> config) {
         peer.running.close();
         peer.privateData = config;
         peer.start();
@@ -223,7 +221,13 @@ class PrivateDataOnPeersTest {
     @Order(2)
     @Tag("private-data-switched-off")
     void aNodeThatHasItSwitchedOffNeitherAsksNorDeliversAndCatchesUpWhenItIsOn() throws IOException {
-        restart(member, new PrivateDataConfig(false, 20_000));
+        restart(
+                member,
+                Map.of(
+                        PrivateDataKeys.ENABLED.name(),
+                        false,
+                        PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION.name(),
+                        20_000));
         invoke("hide", "b");
 
         assertThatThrownBy(() -> deliver(member, member, 1).join()).hasMessageContaining("private data is disabled");
@@ -236,7 +240,7 @@ class PrivateDataOnPeersTest {
         assertThat(chaincodes.out()).contains("vault");
         assertThat(chaincodes.err()).as("for the approval that it lacks").contains(NOT_AVAILABLE);
 
-        restart(member, PrivateDataConfig.defaults());
+        restart(member, Map.of());
         eventually(() -> assertThat(get(1, member, "b").out()).contains(" of b"));
         eventually(
                 () -> assertThat(run(1, member, "chaincode", "list").exitCode()).isZero());
@@ -247,10 +251,7 @@ class PrivateDataOnPeersTest {
     @Provokes("private_reads_refused")
     @Order(3)
     void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
-        restart(
-                member,
-                Changed.with(
-                        PrivateDataConfig.defaults(), PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ofSeconds(2)));
+        restart(member, Map.of(PrivateDataKeys.PULL_RETRY_THRESHOLD.name(), Duration.ofSeconds(2)));
         KVRWSet set = KVRWSet.newBuilder()
                 .addWrites(KVWrite.newBuilder().setKey(MARK + "c").setValue(ByteString.copyFromUtf8(MARK + " of c")))
                 .build();
@@ -354,7 +355,7 @@ class PrivateDataOnPeersTest {
     @Provokes("transient_store_full")
     @Order(4)
     void aFullTransientStoreRefusesPrivateWritesUntilAnAdministratorMakesRoom() {
-        restart(endorser, Changed.with(PrivateDataConfig.defaults(), PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE, 2048));
+        restart(endorser, Map.of(PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE.name(), 2048));
         assertThat(endorseOnly().getStatus()).isEqualTo(200);
 
         assertThat(endorseOnly().getMessage()).contains("the transient store is full");
@@ -372,7 +373,7 @@ class PrivateDataOnPeersTest {
                         .out())
                 .contains("dropped write sets of lab: 1");
         assertThat(endorseOnly().getStatus()).isEqualTo(200);
-        restart(endorser, PrivateDataConfig.defaults());
+        restart(endorser, Map.of());
         disclosures.said.add(listed.out());
     }
 
@@ -400,7 +401,7 @@ class PrivateDataOnPeersTest {
             for (String path : List.of("/network", "/metrics", "/healthz")) {
                 disclosures.page(peer, path);
             }
-            restart(peer, PrivateDataConfig.defaults());
+            restart(peer, Map.of());
         }
 
         eventually(() -> assertThat(Disclosures.filesWith(folder, MARK + "a", MARK + " of a"))

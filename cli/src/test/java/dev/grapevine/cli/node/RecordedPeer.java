@@ -14,6 +14,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.admin.ChannelCondition;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ record RecordedPeer(Path directory) {
                                                 .node()
                                                 .settings()
                                                 .discovery()
-                                                .endpoint(),
+                                                .get(MembershipKeys.ENDPOINT),
                                 "--msp-id=Org1MSP",
                                 "--msp-dir=" + directory.resolve(ORGANISATION + "/users/Admin@org1.lab/msp")))
                 .toArray(String[]::new));

@@ -1,8 +1,6 @@
 package dev.grapevine.data;
 
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.proto.api.Internal;
-import dev.grapevine.proto.api.PublicApi;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,15 +16,13 @@ import org.hyperledger.fabric.protos.common.MSPRole;
  * collection that has none. All members need the same rules, because replicas never converge on an entry that one
  * accepts and another refuses.
  */
-@PublicApi
-public record WriteRules(@Internal Map<String, SignaturePolicy> policies) {
+public record WriteRules(Map<String, SignaturePolicy> policies) {
     /** Every member may write every collection. */
     public static final WriteRules NONE = new WriteRules(Map.of());
 
     private static final Pattern RULE = Pattern.compile("(\\S+)\\s+OR\\((.*)\\)");
     private static final Pattern SIGNER = Pattern.compile("\\s*'([^']+)\\.(member|admin|client|peer|orderer)'\\s*");
 
-    @Internal
     public WriteRules {}
 
     /**

@@ -76,11 +76,6 @@ public final class Addresses {
         return ANY.contains(host) ? ownHost().orElse("localhost") : host;
     }
 
-    /** Returns whether a reading decides the {@linkplain #advertised advertised} address. */
-    public static boolean isChanged(Settings settings) {
-        return settings.changes(PeerKeys.ADDRESS, PeerKeys.ADDRESS_AUTO_DETECT);
-    }
-
     /** Returns {@code peer.gossip.endpoint} if it is set. A Go peer also starts if it has no host, or the port 0. */
     static Optional<String> internal(Settings settings) {
         Key<String> key = MembershipKeys.ENDPOINT;
@@ -88,7 +83,7 @@ public final class Addresses {
         if (Endpoint.parseListening(configured).isAccepted()
                 && Endpoint.fault(configured).isPresent()) {
             settings.tolerate(key.name(), configured, "it must have a host, and a port above 0", PeerKeys.ADDRESS);
-            return Optional.empty();
+            settings.replace(key, Optional.empty());
         }
         return settings.find(key);
     }

@@ -35,18 +35,15 @@ public final class BccspReader {
         return usesToken ? token : files;
     }
 
-    /** Reads the keys if any of them changes. The current source may be one that no keys can describe. */
-    public static KeySource readOrKeep(Settings settings, KeySource current) {
-        boolean changes = IdentityKeys.SECTION.keys().stream()
-                .anyMatch(key -> key.name().startsWith("peer.BCCSP.") && settings.changes(key));
-        return changes ? read(settings) : current;
+    /** Returns whether a key describes the source of the signing key. */
+    public static boolean reads(Key<?> key) {
+        return key.name().startsWith("peer.BCCSP.");
     }
 
-    /** Returns the values that describe a source, so that an application can change a single one. */
-    public static SettingValues valuesOf(KeySource source) {
+    /** Sets the keys that describe a source, so that an application can change a single one. */
+    public static SettingValues withKeysOf(KeySource source, SettingValues values) {
         if (source instanceof Pkcs11Settings token) {
-            return SettingValues.DEFAULTS
-                    .with(IdentityKeys.BCCSP_DEFAULT, "PKCS11")
+            return values.with(IdentityKeys.BCCSP_DEFAULT, "PKCS11")
                     .with(IdentityKeys.LIBRARY, token.library())
                     .with(IdentityKeys.LABEL, token.label())
                     .with(IdentityKeys.PIN, token.pin())
@@ -58,9 +55,9 @@ public final class BccspReader {
                                     .toList());
         }
         if (source instanceof KeySource.KeyFiles files) {
-            return SettingValues.DEFAULTS.with(IdentityKeys.KEY_STORE, files.directory());
+            return values.with(IdentityKeys.KEY_STORE, files.directory());
         }
-        return SettingValues.DEFAULTS;
+        return values;
     }
 
     private Pkcs11Settings token() {

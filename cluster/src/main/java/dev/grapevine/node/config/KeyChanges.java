@@ -70,17 +70,7 @@ public final class KeyChanges {
                         (child, value) -> values.putIfAbsent(key.name().replace("*", child.toString()), value));
             }
         }
-        return new Settings(
-                values,
-                Map.of(),
-                IN_WORKING_DIRECTORY,
-                earlier,
-                keys.stream().distinct().toList());
-    }
-
-    /** Returns a reading that applies some of the earlier values again. */
-    public static Settings repeating(Collection<Key<?>> keys, SettingValues earlier) {
-        return new Settings(Map.of(), Map.of(), IN_WORKING_DIRECTORY, earlier, keys);
+        return new Settings(values, Map.of(), IN_WORKING_DIRECTORY, earlier);
     }
 
     /**

@@ -37,31 +37,6 @@ public record NodeConfiguration(
         MemberSettings settings,
         OperationsSettings operations,
         KeySource keys) {
-    /** A node whose key is in its MSP directory. */
-    public NodeConfiguration(
-            String id,
-            String networkId,
-            String listenAddress,
-            String address,
-            MspId localMspId,
-            Path mspConfigPath,
-            Path fileSystemPath,
-            Optional<TlsConfiguration> tls,
-            MemberSettings settings,
-            OperationsSettings operations) {
-        this(
-                id,
-                networkId,
-                listenAddress,
-                address,
-                localMspId,
-                mspConfigPath,
-                fileSystemPath,
-                tls,
-                settings,
-                operations,
-                KeySource.MSP_DIRECTORY);
-    }
 
     /**
      * Reads what a node without channels needs of a {@code core.yaml} and the {@code CORE_…} variables over it.
@@ -85,7 +60,7 @@ public record NodeConfiguration(
      * @param address where others reach the node
      */
     public static MemberSettings readSettings(Settings settings, String address) throws ConfigurationException {
-        MemberSettings read = new MemberReader(settings).read(address);
+        MemberSettings read = MemberReader.read(settings, address);
         settings.requireNoFaults();
         return read;
     }
@@ -103,7 +78,7 @@ public record NodeConfiguration(
                 mspDirectory(settings),
                 settings.get(PeerKeys.FILE_SYSTEM_PATH),
                 tls,
-                new MemberReader(settings).read(address),
+                MemberReader.read(settings, address),
                 OperationsSettings.read(settings),
                 BccspReader.read(settings));
     }

@@ -2,7 +2,6 @@ package dev.grapevine.node.config;
 
 import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.Section;
 import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.ValueSource;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +36,6 @@ public final class Settings implements ValueSource {
     private final Map<String, Object> values;
     private final Map<String, String> environment;
     private final SettingValues earlier;
-    private final Collection<Key<?>> changed;
     private final Map<Key<?>, Optional<?>> parsed = new HashMap<>();
     private final Path source;
     private final Path directory;
@@ -51,7 +48,7 @@ public final class Settings implements ValueSource {
 
     /** @param source the file; relative paths are relative to its directory */
     public Settings(Map<String, Object> values, Map<String, String> environment, Path source) {
-        this(values, environment, source, SettingValues.DEFAULTS, ALL);
+        this(values, environment, source, SettingValues.DEFAULTS);
         isFile = true;
     }
 
@@ -60,15 +57,9 @@ public final class Settings implements ValueSource {
         discarded = file.discarded();
     }
 
-    /** Reads only the changed keys. The others keep their earlier values. */
-    Settings(
-            Map<String, Object> values,
-            Map<String, String> environment,
-            Path source,
-            SettingValues earlier,
-            Collection<Key<?>> changed) {
+    /** Reads only the given keys. The others keep their earlier values. */
+    Settings(Map<String, Object> values, Map<String, String> environment, Path source, SettingValues earlier) {
         this.earlier = earlier;
-        this.changed = changed;
         this.values = values;
         this.environment = environment;
         this.source = source;
@@ -132,23 +123,14 @@ public final class Settings implements ValueSource {
         return new ValueParser(this);
     }
 
-    /** Returns whether this reading decides any of these keys. A file decides all keys, even those that it omits. */
-    public boolean changes(Key<?>... keys) {
-        return Stream.of(keys).anyMatch(changed::contains);
+    /** Puts a usable value in the place of one that was read, or unsets the key. */
+    public <T> void replace(Key<T> key, Optional<T> usable) {
+        parsed.put(key, usable);
     }
 
-    public boolean changes(Section section) {
-        return changed.stream().anyMatch(key -> key.section().equals(section));
-    }
-
-    /** Returns the key's value if this reading {@linkplain #changes decides} it, and otherwise the current value. */
-    public <T> T getOrKeep(Key<T> key, T current) {
-        return changes(key) ? get(key) : current;
-    }
-
-    /** Replaces those of the current values that this reading decides. */
-    public SettingValues over(SettingValues current) {
-        return current.withAll(changed, this);
+    /** Reads all keys. */
+    public SettingValues values() {
+        return SettingValues.DEFAULTS.withAll(ALL, this);
     }
 
     public Set<String> keys() {

@@ -4,6 +4,7 @@ import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -25,10 +26,10 @@ record Advertised(String key, String address) {
         DiscoveryConfig settings = node.settings().discovery();
         List<Advertised> all = new ArrayList<>();
         all.add(new Advertised(
-                settings.endpoint().equals(node.address()) ? "peer.address" : "peer.gossip.endpoint",
-                settings.endpoint()));
-        String external = settings.externalEndpoint();
-        if (!external.isEmpty() && !external.equals(settings.endpoint())) {
+                settings.get(MembershipKeys.ENDPOINT).equals(node.address()) ? "peer.address" : "peer.gossip.endpoint",
+                settings.get(MembershipKeys.ENDPOINT)));
+        String external = settings.get(MembershipKeys.EXTERNAL_ENDPOINT);
+        if (!external.isEmpty() && !external.equals(settings.get(MembershipKeys.ENDPOINT))) {
             all.add(new Advertised(EXTERNAL, external));
         }
         return all;

@@ -12,6 +12,7 @@ import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -72,7 +73,6 @@ public final class Doctor {
                 resources.netty(),
                 clock);
     }
-
 
     /**
      * Examines a peer, which takes up to half a minute where calls are not answered.
@@ -163,7 +163,7 @@ public final class Doctor {
                 Optional<String> fault = myself.fault(here);
                 Finding inside = address.judge(
                         i, here.unreachable().isPresent() && address.mayBeForwardedTo(bound), fault, others);
-                Optional<Finding> outside = address.address().equals(discovery().externalEndpoint())
+                Optional<Finding> outside = address.address().equals(discovery().get(MembershipKeys.EXTERNAL_ENDPOINT))
                         ? askAnchors(anchors.get(), fault)
                         : Optional.empty();
                 // The organisation's own peers dial only the first address.
@@ -182,7 +182,7 @@ public final class Doctor {
                     "peer.listenAddress",
                     "If other machines must connect, set peer.listenAddress to 0.0.0.0:" + bound.getPort() + "."));
         }
-        if (discovery().externalEndpoint().isEmpty()) {
+        if (discovery().get(MembershipKeys.EXTERNAL_ENDPOINT).isEmpty()) {
             findings.add(Finding.note(
                     "other organisations cannot discover this peer",
                     "peer.gossip.externalEndpoint",
@@ -199,7 +199,7 @@ public final class Doctor {
 
     /** Other organisations are not told the internal address. */
     private Optional<Finding> askAnchors(List<String> anchors, Optional<String> faultHere) {
-        Advertised external = new Advertised(Advertised.EXTERNAL, discovery().externalEndpoint());
+        Advertised external = new Advertised(Advertised.EXTERNAL, discovery().get(MembershipKeys.EXTERNAL_ENDPOINT));
         HandshakeProbe probe = caller(List.of(external));
         List<CompletableFuture<Contact>> calls = anchors.stream()
                 .filter(anchor -> Endpoint.fault(anchor).isEmpty())
@@ -213,7 +213,7 @@ public final class Doctor {
 
     private List<Contact> bootstrapPeers() {
         List<Advertised> addresses = Advertised.all(configuration);
-        return discovery().bootstrap().stream()
+        return discovery().get(MembershipKeys.BOOTSTRAP).stream()
                 .filter(address ->
                         addresses.stream().noneMatch(mine -> mine.address().equals(address)))
                 .map(this::call)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.discovery.DiscoveryConfig;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -174,8 +175,8 @@ class SettingsTest {
         DiscoveryConfig discovery = NodeConfiguration.readSettings(Settings.read(file, Map.of()), "a.example:7051")
                 .discovery();
 
-        assertThat(discovery.aliveExpirationTimeout()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(discovery.reconnectInterval()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(discovery.get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(discovery.get(MembershipKeys.RECONNECT_INTERVAL)).isEqualTo(Duration.ofSeconds(10));
     }
 
     private static Settings inVariable(String key, String value) {

@@ -8,7 +8,6 @@ import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.data.Reading;
 import dev.grapevine.data.Scope;
 import dev.grapevine.data.Statement;
-import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.Member;
 import dev.grapevine.node.MemberPorts;
@@ -99,11 +98,7 @@ final class Host {
 
     private MemberSettings settings() {
         MemberSettings usual = MemberSettings.of(address, seeds.toArray(String[]::new));
-        DiscoveryConfig discovery = usual.discovery();
-        return usual.withDiscovery(new DiscoveryConfig(
-                discovery.values().with(MembershipKeys.MSG_EXPIRATION_FACTOR, EXPIRATION_FACTOR),
-                discovery.revision(),
-                discovery.detection()));
+        return MemberSettings.of(usual.values().with(MembershipKeys.MSG_EXPIRATION_FACTOR, EXPIRATION_FACTOR));
     }
 
     private static Set<NetworkMember> workers(List<NetworkMember> members) {

@@ -12,7 +12,6 @@ import dev.grapevine.comm.memory.Place;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SharedVerdicts;
 import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.data.WriteRules;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
@@ -27,6 +26,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.ProgramMessage;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,12 +77,7 @@ class MessagesTest {
         VirtualTime.Node loop = time.newNode();
         SigningIdentity identity = ModelledCrypto.identity(ORGANISATION, address);
         MemberSettings usual = MemberSettings.of(address, "member0:7946");
-        MemberSettings settings = new MemberSettings(
-                usual.comm().withExtensions(extended),
-                usual.discovery().withExtensions(extended),
-                usual.push(),
-                usual.pull(),
-                WriteRules.NONE);
+        MemberSettings settings = MemberSettings.of(usual.values().with(ExtensionKeys.EXTENSIONS, extended));
         MemoryTransport transport = network.newTransport(address, loop);
         transports.add(transport);
         Member member = new Member(

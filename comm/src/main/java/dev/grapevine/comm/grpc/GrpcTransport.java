@@ -2,11 +2,9 @@ package dev.grapevine.comm.grpc;
 
 import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.CommLimits;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.Transport;
-import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.CallStream;
 import dev.grapevine.comm.grpc.admission.HandshakeByteLimit;
@@ -19,6 +17,8 @@ import dev.grapevine.comm.grpc.tls.TlsContexts;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -59,7 +59,7 @@ public final class GrpcTransport implements Transport {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcTransport.class);
 
-    private final CommConfig config;
+    private final SettingValues config;
     private final NettyThreads threads;
     private final Scheduler scheduler;
     private final @Nullable TlsSettings tls;
@@ -70,7 +70,7 @@ public final class GrpcTransport implements Transport {
     private volatile Optional<HandshakeFailures> inboundHandshakes = Optional.empty();
     private boolean closed;
 
-    private GrpcTransport(CommConfig config, NettyThreads threads, Scheduler scheduler, @Nullable TlsSettings tls) {
+    private GrpcTransport(SettingValues config, NettyThreads threads, Scheduler scheduler, @Nullable TlsSettings tls) {
         this.config = config;
         this.threads = threads;
         this.scheduler = scheduler;
@@ -91,12 +91,13 @@ public final class GrpcTransport implements Transport {
     }
 
     /** A transport with TLS, the only one fit for a network. */
-    public static GrpcTransport secured(CommConfig config, TlsSettings tls, NettyThreads threads, Scheduler scheduler) {
+    public static GrpcTransport secured(
+            SettingValues config, TlsSettings tls, NettyThreads threads, Scheduler scheduler) {
         return new GrpcTransport(config, threads, scheduler, tls);
     }
 
     /** A transport that anybody on the way can read, change and replay. For development. */
-    public static GrpcTransport withoutTls(CommConfig config, NettyThreads threads, Scheduler scheduler) {
+    public static GrpcTransport withoutTls(SettingValues config, NettyThreads threads, Scheduler scheduler) {
         LOG.warn("TLS is off: anyone on the network can read and forge this peer's gossip. Set"
                 + " peer.tls.enabled=true");
         return new GrpcTransport(config, threads, scheduler, null);
@@ -107,26 +108,25 @@ public final class GrpcTransport implements Transport {
      * Calls of gossip are taken on Netty's threads, because all they do there is to hand a frame to the loop. The caller sets address and threads.
      */
     public void configure(NettyServerBuilder builder, Executor services, Admission admission) {
-        TransportConfig settings = config.transport();
         // Compression is off as in Fabric: a small compressed message could unfold to any size.
         builder.withChildOption(ChannelOption.ALLOCATOR, Buffers.ALL)
-                .maxInboundMessageSize(settings.maxMessageBytes())
-                .keepAliveTime(settings.serverKeepAlive().toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(settings.serverKeepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                .permitKeepAliveTime(shortestPingInterval(settings).toMillis(), TimeUnit.MILLISECONDS)
+                .maxInboundMessageSize(config.get(ConnectionKeys.MAX_RECV_MSG_SIZE))
+                .keepAliveTime(config.get(ConnectionKeys.KEEPALIVE_INTERVAL).toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(config.get(ConnectionKeys.KEEPALIVE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
+                .permitKeepAliveTime(shortestPingInterval(config).toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .handshakeTimeout(settings.connectionTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                .handshakeTimeout(config.get(ConnectionKeys.CONNECTION_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         inboundHandshakes = Optional.of(admission.handshakes());
-        admission.limitMessages(settings.maxMessageBytes());
+        admission.limitMessages(config.get(ConnectionKeys.MAX_RECV_MSG_SIZE));
         admission.guard(builder.flowControlWindow(CallStream.FULL_WINDOW), threads.server(), services);
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }
     }
 
-    static Duration shortestPingInterval(TransportConfig settings) {
-        return Comparators.min(settings.permittedKeepAlive(), ALWAYS_PERMITTED_PINGS);
+    static Duration shortestPingInterval(SettingValues settings) {
+        return Comparators.min(settings.get(ConnectionKeys.KEEPALIVE_MIN_INTERVAL), ALWAYS_PERMITTED_PINGS);
     }
 
     /** The dialled peers whose handshakes have failed over a certificate. */

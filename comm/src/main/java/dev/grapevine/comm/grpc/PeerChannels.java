@@ -1,10 +1,10 @@
 package dev.grapevine.comm.grpc;
 
-import dev.grapevine.comm.CommConfig;
-import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Codec;
@@ -28,14 +28,14 @@ final class PeerChannels {
     private static final Duration LINGER = Duration.ofSeconds(10);
     private static final long LAST_WORD_MILLIS = 2000;
 
-    private final CommConfig config;
+    private final SettingValues config;
     private final NettyThreads threads;
     private final Scheduler scheduler;
     private final Map<String, PeerChannel> byEndpoint = new LinkedHashMap<>();
     private @Nullable SslContext tls;
 
     /** @param tls null for none */
-    PeerChannels(CommConfig config, NettyThreads threads, Scheduler scheduler, @Nullable SslContext tls) {
+    PeerChannels(SettingValues config, NettyThreads threads, Scheduler scheduler, @Nullable SslContext tls) {
         this.config = config;
         this.threads = threads;
         this.scheduler = scheduler;
@@ -128,14 +128,15 @@ final class PeerChannels {
     }
 
     private ManagedChannel connect(Endpoint endpoint) {
-        TransportConfig transport = config.transport();
         return threads.open(new ConnectionPolicy(
-                        config.dialTimeout(), transport.clientKeepAlive(), transport.clientKeepAliveTimeout())
+                        config.get(ConnectionKeys.DIAL_TIMEOUT),
+                        config.get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL),
+                        config.get(ConnectionKeys.KEEPALIVE_CLIENT_TIMEOUT))
                 .channelTo(endpoint, tls, threads, Sender.PEER)
                 .directExecutor()
                 .disableServiceConfigLookUp()
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
-                .maxInboundMessageSize(transport.maxMessageBytes())
+                .maxInboundMessageSize(config.get(ConnectionKeys.MAX_RECV_MSG_SIZE))
                 .keepAliveWithoutCalls(true));
     }
 

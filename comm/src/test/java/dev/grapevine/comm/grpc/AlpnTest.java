@@ -2,13 +2,13 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
@@ -36,7 +36,7 @@ class AlpnTest {
     private final NettyThreads threads = NettyThreads.create(1);
     private final TlsCredentials own = ca.issue("127.0.0.1");
     private final RealNode node =
-            new RealNode("node", CommConfig.defaults(), new TlsSettings(own, own, false, ca.trust()), threads);
+            new RealNode("node", SettingValues.DEFAULTS, new TlsSettings(own, own, false, ca.trust()), threads);
     private SSLContext stranger;
 
     @BeforeEach

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.Messages;
 import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
@@ -14,6 +13,7 @@ import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
 import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -31,8 +31,8 @@ class ArrivingMessagesTest {
     @Test
     void aGossipMessageWithoutRoomIsSkippedAndItsLinkStays() throws Exception {
         try (NettyThreads threads = NettyThreads.create(2);
-                RealNode server = new RealNode("server", CommConfig.defaults(), null, threads);
-                RealNode client = new RealNode("client", CommConfig.defaults(), null, threads)) {
+                RealNode server = new RealNode("server", SettingValues.DEFAULTS, null, threads);
+                RealNode client = new RealNode("client", SettingValues.DEFAULTS, null, threads)) {
             client.send(Messages.control(1), server);
             server.next();
             for (List<RealNode> way : List.of(List.of(client, server), List.of(server, client))) {

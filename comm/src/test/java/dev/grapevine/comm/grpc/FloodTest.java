@@ -2,8 +2,8 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.Messages;
+import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -26,8 +26,8 @@ class FloodTest {
     @Tag("full")
     void ofThirtyUnfinishedMessagesFromStrangersCostsLittleAndHarmsNobody(String path) throws Exception {
         try (NettyThreads threads = NettyThreads.create(2);
-                RealNode node = new RealNode("node", CommConfig.defaults(), null, threads);
-                RealNode friend = new RealNode("friend", CommConfig.defaults(), null, threads)) {
+                RealNode node = new RealNode("node", SettingValues.DEFAULTS, null, threads);
+                RealNode friend = new RealNode("friend", SettingValues.DEFAULTS, null, threads)) {
             friend.send(Messages.control(1), node);
             node.next();
             long before = memory();
@@ -57,8 +57,8 @@ class FloodTest {
     @Test
     void doesNotHinderAPeerFromSendingLargeMessagesAfterItsHandshake() throws Exception {
         try (NettyThreads threads = NettyThreads.create(2);
-                RealNode node = new RealNode("node", CommConfig.defaults(), null, threads);
-                RealNode friend = new RealNode("friend", CommConfig.defaults(), null, threads)) {
+                RealNode node = new RealNode("node", SettingValues.DEFAULTS, null, threads);
+                RealNode friend = new RealNode("friend", SettingValues.DEFAULTS, null, threads)) {
             for (int i = 0; i < 20; i++) {
                 friend.send(Messages.block(i, MIB), node);
             }

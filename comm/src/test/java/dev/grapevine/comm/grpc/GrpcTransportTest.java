@@ -3,7 +3,6 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.Messages;
 import dev.grapevine.comm.ReceivedMessage;
@@ -12,6 +11,7 @@ import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
@@ -90,8 +90,8 @@ class GrpcTransportTest extends TransportFixture {
 
     @Test
     void worksWithoutTls() throws Exception {
-        RealNode left = new RealNode("left", CommConfig.defaults(), null, threads);
-        RealNode right = new RealNode("right", CommConfig.defaults(), null, threads);
+        RealNode left = new RealNode("left", SettingValues.DEFAULTS, null, threads);
+        RealNode right = new RealNode("right", SettingValues.DEFAULTS, null, threads);
         nodes.add(left);
         nodes.add(right);
 

@@ -3,7 +3,6 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
@@ -11,6 +10,7 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
@@ -42,7 +42,7 @@ class HandshakeOverTlsTest {
 
     private RealNode node(boolean clientAuthRequired) {
         TlsSettings tls = new TlsSettings(ca.issue("127.0.0.1"), ca.issue("127.0.0.1"), clientAuthRequired, ca.trust());
-        return new RealNode("node", CommConfig.defaults(), tls, threads);
+        return new RealNode("node", SettingValues.DEFAULTS, tls, threads);
     }
 
     private ByteString introduction(ByteString tlsHash, boolean probe) {

@@ -2,7 +2,6 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.proto.settings.ConnectionKeys;
 import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
@@ -13,8 +12,7 @@ class PermittedPingsTest {
     @ParameterizedTest
     @CsvSource({"PT60S, PT5S", "PT10S, PT5S", "PT1S, PT1S"})
     void noSettingForbidsThePingsOfAGoGateway(Duration minInterval, Duration permitted) {
-        TransportConfig settings =
-                new TransportConfig(SettingValues.DEFAULTS.with(ConnectionKeys.KEEPALIVE_MIN_INTERVAL, minInterval));
+        SettingValues settings = SettingValues.DEFAULTS.with(ConnectionKeys.KEEPALIVE_MIN_INTERVAL, minInterval);
 
         assertThat(GrpcTransport.shortestPingInterval(settings)).isEqualTo(permitted);
     }

@@ -2,7 +2,6 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.host.ConnectProxy;
 import dev.grapevine.comm.grpc.host.HostResolver;
@@ -10,6 +9,7 @@ import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
@@ -76,7 +76,7 @@ class ProxyTest extends TransportFixture {
     }
 
     private RealNode withoutTls() {
-        RealNode node = new RealNode("right", CommConfig.defaults(), null, threads);
+        RealNode node = new RealNode("right", SettingValues.DEFAULTS, null, threads);
         nodes.add(node);
         return node;
     }

@@ -2,7 +2,6 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
@@ -10,6 +9,7 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.Status;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -102,7 +102,7 @@ class RareTlsKeysTest {
     private RealNode node(String name, KeyPair keys, boolean clientAuthRequired) {
         TlsCredentials own = ca.issue("127.0.0.1", keys);
         return new RealNode(
-                name, CommConfig.defaults(), new TlsSettings(own, own, clientAuthRequired, ca.trust()), threads);
+                name, SettingValues.DEFAULTS, new TlsSettings(own, own, clientAuthRequired, ca.trust()), threads);
     }
 
     private static KeyPair keys(String kind) throws Exception {

@@ -1,6 +1,5 @@
 package dev.grapevine.comm.grpc;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.GossipComm;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
@@ -16,6 +15,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.EventLoop;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -51,11 +51,16 @@ public final class RealNode implements AutoCloseable {
     private final Server server;
     private final int port;
 
-    RealNode(String name, CommConfig config, @Nullable TlsSettings tls, NettyThreads threads) {
+    RealNode(String name, SettingValues config, @Nullable TlsSettings tls, NettyThreads threads) {
         this(name, config, AdmissionLimits.ofProcess(), tls, threads);
     }
 
-    RealNode(String name, CommConfig config, AdmissionLimits limits, @Nullable TlsSettings tls, NettyThreads threads) {
+    RealNode(
+            String name,
+            SettingValues config,
+            AdmissionLimits limits,
+            @Nullable TlsSettings tls,
+            NettyThreads threads) {
         identity = ModelledCrypto.identity(ORG, name);
         loop = new EventLoop(name, ForkJoinPool.commonPool(), failures::add);
         transport = tls == null
@@ -80,7 +85,7 @@ public final class RealNode implements AutoCloseable {
         comm = call(() -> newComm(config));
     }
 
-    private GossipComm newComm(CommConfig config) {
+    private GossipComm newComm(SettingValues config) {
         IdentityStore identities = new IdentityStore(new ModelledCrypto(ORG), identity, 1000, loop.wallTime());
         GossipComm created = new GossipComm(
                 config,

@@ -3,13 +3,13 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.grpc.tls.ClientTrust;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -55,7 +55,7 @@ class SessionResumptionTest {
     }
 
     private RealNode node() {
-        return new RealNode("node", CommConfig.defaults(), new TlsSettings(nodes, nodes, true, ca.trust()), threads);
+        return new RealNode("node", SettingValues.DEFAULTS, new TlsSettings(nodes, nodes, true, ca.trust()), threads);
     }
 
     /** Times of sessions are in milliseconds: a session made after this is told from one made before. */

@@ -2,12 +2,13 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,7 +34,12 @@ class SlowHandshakeTest {
     private final BlockingQueue<Socket> accepted = new LinkedBlockingQueue<>();
     private final RealNode node = new RealNode(
             "node",
-            new CommConfig(Duration.ofMillis(150), Duration.ofMillis(50), 20, 200, true, TransportConfig.defaults()),
+            SettingValues.DEFAULTS
+                    .with(ConnectionKeys.DIAL_TIMEOUT, Duration.ofMillis(150))
+                    .with(ConnectionKeys.CONN_TIMEOUT, Duration.ofMillis(50))
+                    .with(ConnectionKeys.RECV_BUFF_SIZE, 20)
+                    .with(ConnectionKeys.SEND_BUFF_SIZE, 200)
+                    .with(ExtensionKeys.EXTENSIONS, true),
             new TlsSettings(own, own, false, ca.trust()),
             threads);
 

@@ -2,12 +2,12 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -45,7 +45,7 @@ abstract class TransportFixture {
     }
 
     RealNode node(String name, TlsSettings tls) {
-        RealNode node = new RealNode(name, CommConfig.defaults(), tls, threads);
+        RealNode node = new RealNode(name, SettingValues.DEFAULTS, tls, threads);
         nodes.add(node);
         return node;
     }

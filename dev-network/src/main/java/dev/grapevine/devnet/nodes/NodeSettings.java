@@ -64,7 +64,7 @@ public record NodeSettings(
         }
         LaunchSettings usual = LaunchSettings.servicesOnly();
         return peer.options()
-                .withStateDatabase(database)
+                .with("ledger.state.stateDatabase", database)
                 .withLaunch(new LaunchSettings(
                         usual.installTimeout(),
                         usual.server(),

@@ -11,7 +11,6 @@ import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.settings.TlsKeys;
 import dev.grapevine.state.deliver.AddressOverride;
-import dev.grapevine.state.deliver.DeliverConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -26,14 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code peer.deliveryclient}: how blocks are fetched from the ordering service. */
 record DeliveryReader(Settings settings) {
-    DeliverConfig over(DeliverConfig current) {
-        return new DeliverConfig(
-                settings.over(current.values()),
-                settings.changes(DeliveryKeys.ADDRESS_OVERRIDES) ? overrides() : current.addressOverrides());
-    }
 
-    private List<AddressOverride> overrides() {
+    /** Loads the entries and their CAs. Entries that an earlier reading has loaded stay as they are. */
+    List<AddressOverride> overrides() {
         Object value = settings.get(DeliveryKeys.ADDRESS_OVERRIDES);
+        if (value instanceof List<?> entries && entries.stream().allMatch(AddressOverride.class::isInstance)) {
+            return entries.stream().map(AddressOverride.class::cast).toList();
+        }
         try {
             List<AddressOverride> overrides = YamlTree.asList(value).stream()
                     .flatMap(item -> override(item).stream())

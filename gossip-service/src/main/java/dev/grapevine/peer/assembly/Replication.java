@@ -7,6 +7,7 @@ import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.node.MemberPorts;
+import dev.grapevine.node.MemberSettings;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
@@ -24,7 +25,6 @@ import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -32,8 +32,11 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
+import dev.grapevine.state.deliver.DeliverConfig;
 import dev.grapevine.state.deliver.DeliverContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -81,7 +84,7 @@ public final class Replication {
 
     private Replication(
             NodeOptions options,
-            PeerSettings settings,
+            SettingValues settings,
             ConfiguredTrust trust,
             NodeResources resources,
             NodeRuntime<?> runtime,
@@ -95,7 +98,7 @@ public final class Replication {
         Optional<NodeOptions.Tls> tls = options.tls();
         MemberPorts member = runtime.ports(transport);
         GrpcOrdererStreams orderers =
-                new GrpcOrdererStreams(loop, resources.netty(), ordererTls(tls), settings.deliver());
+                new GrpcOrdererStreams(loop, resources.netty(), ordererTls(tls), new DeliverConfig(settings));
         PeerPorts ports = new PeerPorts(
                 member,
                 trust,
@@ -110,7 +113,7 @@ public final class Replication {
         this.catchUp = new CatchUpWatch(node);
         this.anchors = new AnchorWatch(
                 node, loop, tls.map(secured -> secured.server().chain().get(0)));
-        this.external = new ExternalEndpointWatch(settings.discovery().externalEndpoint(), control);
+        this.external = new ExternalEndpointWatch(settings.get(MembershipKeys.EXTERNAL_ENDPOINT), control);
         // A peer may require a client certificate although this member does not.
         Optional<TlsCredentials> client = tls.map(NodeOptions.Tls::client);
         this.peerStreams = node.deliverContext()
@@ -122,10 +125,10 @@ public final class Replication {
 
     /** Returns a node that does nothing until it is started. */
     public static <P extends ChannelParts> NodeRuntime<P> runtime(
-            NodeOptions options, PeerSettings settings, NodeResources resources, Meters meters, Assembly<P> assembly) {
+            NodeOptions options, SettingValues settings, NodeResources resources, Meters meters, Assembly<P> assembly) {
         ConfiguredTrust trust = new ConfiguredTrust(options.msp(), options.provider());
         return new NodeRuntime<>(
-                options, settings.member(), trust.crypto(), resources, meters, (runtime, transport) -> {
+                options, MemberSettings.of(settings), trust.crypto(), resources, meters, (runtime, transport) -> {
                     Supplier<Replication> onLoop =
                             () -> new Replication(options, settings, trust, resources, runtime, transport);
                     return assembly.build(runtime, () -> runtime.calls().await(onLoop));

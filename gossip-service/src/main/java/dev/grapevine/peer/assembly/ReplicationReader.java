@@ -1,47 +1,41 @@
 package dev.grapevine.peer.assembly;
 
-import dev.grapevine.channel.GossipConfig;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.MemberSettings;
+import dev.grapevine.node.config.Addresses;
 import dev.grapevine.node.config.MemberReader;
 import dev.grapevine.node.config.Settings;
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.privdata.PrivateDataConfig;
-import dev.grapevine.state.StateConfig;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.deliver.DeliverConfig;
+import java.util.Optional;
 
-/** Applies a reading to the settings of gossip and replication. */
-public record ReplicationReader(Settings settings) {
-    /** Completes a member's settings, which the same reading has produced. */
-    public PeerSettings protocol(MemberSettings member) {
-        PeerSettings defaults = new PeerSettings(
-                member.comm(),
-                member.discovery(),
-                GossipConfig.defaults(),
-                ElectionConfig.defaults(),
-                StateConfig.defaults(),
-                DeliverConfig.defaults(),
-                member.writers(),
-                PrivateDataConfig.defaults());
-        return over(defaults, member);
-    }
+/** Reads the keys of a node with channels, and checks the rules of gossip and replication. */
+public final class ReplicationReader {
+    /** The defaults of a node that has no file. */
+    public static final SettingValues REPLICATING =
+            SettingValues.DEFAULTS.with(ElectionKeys.USE_LEADER_ELECTION, true).with(StateTransferKeys.ENABLED, true);
 
-    public PeerSettings over(PeerSettings current) {
-        return over(current, new MemberReader(settings).over(current.member()));
-    }
+    private ReplicationReader() {}
 
-    private PeerSettings over(PeerSettings current, MemberSettings member) {
-        return new PeerSettings(
-                member.comm(),
-                member.discovery(),
-                new GossipConfig(settings.over(current.gossip().values()), member.push(), member.pull()),
-                settings.checked(
-                        () -> new ElectionConfig(
-                                settings.over(current.election().values())),
-                        current::election),
-                new StateConfig(settings.over(current.state().values())),
-                settings.checked(() -> new DeliveryReader(settings).over(current.deliver()), current::deliver),
-                member.writers(),
-                new PrivateDataConfig(settings.over(current.privateData().values())));
+    /** Returns the values of all keys, with the advertised address as {@code peer.gossip.endpoint} unless that is set. */
+    public static SettingValues read(Settings settings) {
+        MemberSettings member = MemberReader.read(settings, Addresses.advertised(settings));
+        settings.replace(DeliveryKeys.ADDRESS_OVERRIDES, Optional.of(new DeliveryReader(settings).overrides()));
+        SettingValues values =
+                settings.values().with(MembershipKeys.ENDPOINT, member.values().get(MembershipKeys.ENDPOINT));
+        settings.checked(() -> new ElectionConfig(values), () -> new ElectionConfig(SettingValues.DEFAULTS));
+        settings.checked(() -> new DeliverConfig(values), () -> new DeliverConfig(SettingValues.DEFAULTS));
+        for (String entry : values.get(PrivateDataKeys.ACCEPT_LOSS)) {
+            if (!entry.matches("([\\w.-]+|\\*)(/([\\w.-]+|\\*)){2}")) {
+                settings.fault(
+                        PrivateDataKeys.ACCEPT_LOSS, entry, "it must list collections as CHANNEL/CHAINCODE/COLLECTION");
+            }
+        }
+        return values;
     }
 }

@@ -5,6 +5,7 @@ import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
@@ -71,8 +72,8 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
             OrdererEndpoint endpoint, Envelope seek, OrdererStream.Listener listener, OrdererStream.DialListener dial) {
         try {
             ManagedChannel channel = channel(endpoint);
-            GrpcOrdererStream stream =
-                    new GrpcOrdererStream(channel, method, endpoint, loop, config.connTimeout(), listener, dial);
+            GrpcOrdererStream stream = new GrpcOrdererStream(
+                    channel, method, endpoint, loop, config.get(DeliveryKeys.CONN_TIMEOUT), listener, dial);
             stream.start(seek);
             return stream;
         } catch (GeneralSecurityException | RuntimeException e) {
@@ -84,7 +85,8 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
     public void measure(OrdererEndpoint endpoint, Consumer<Optional<Duration>> done) {
         String service = Objects.requireNonNull(method.getServiceName());
         try {
-            new RoundTripMeasurement(channel(endpoint), service, loop, config.connTimeout(), done).start();
+            new RoundTripMeasurement(channel(endpoint), service, loop, config.get(DeliveryKeys.CONN_TIMEOUT), done)
+                    .start();
         } catch (GeneralSecurityException | RuntimeException cannotBeDialled) {
             done.accept(Optional.empty());
         }
@@ -111,7 +113,9 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("not host:port"));
         return network.open(new ConnectionPolicy(
-                        config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
+                        config.get(DeliveryKeys.CONN_TIMEOUT),
+                        config.get(DeliveryKeys.KEEPALIVE_INTERVAL),
+                        config.get(DeliveryKeys.KEEPALIVE_TIMEOUT))
                 .channelTo(
                         address, tls.enabled() ? tls.contextFor(endpoint) : null, network, Sender.ORDERER, BASE_WINDOW)
                 .directExecutor()

@@ -3,6 +3,7 @@ package dev.grapevine.peer.replication;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.Ledger;
 import java.util.function.Supplier;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
  */
 public record ChannelContext(
         NodePorts ports,
-        PeerSettings settings,
+        SettingValues settings,
         SharedBytes waiting,
         GossipChannel gossip,
         BlockPipeline blocks,

@@ -10,6 +10,8 @@ import dev.grapevine.peer.supply.SupplyDecision;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.settings.ChannelKeys;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockPipeline;
@@ -91,11 +93,7 @@ public final class DeliverControl {
         this.state = state;
         this.deliver = deliver;
         this.goPeers = new GoPeerWatch(
-                scheduler,
-                channel,
-                ledger,
-                peer.waiting(),
-                peer.settings().gossip().maxBlockCountToStore());
+                scheduler, channel, ledger, peer.waiting(), peer.settings().get(ChannelKeys.MAX_BLOCK_COUNT_TO_STORE));
         this.others = new AnnouncedRoles(peer.membership(), channel);
         this.sensor = new SupplySensor(peer, channel, blocks, state, deliver, others);
         this.review = new Alarm(scheduler);
@@ -195,7 +193,7 @@ public final class DeliverControl {
     /** Passes on a block that this peer has fetched for its zone, as the entrance or in its place. */
     private void shareFetched(VerifiedBlock block) {
         if ((entrance.isThisPeer() || state.isFasterThanZone())
-                && peer.settings().deliver().blockGossipEnabled()) {
+                && peer.settings().get(DeliveryKeys.BLOCK_GOSSIP_ENABLED)) {
             channel.gossip(block);
         }
     }
@@ -213,7 +211,7 @@ public final class DeliverControl {
     }
 
     private boolean announcesInsteadOfPushing() {
-        return !peer.settings().deliver().blockGossipEnabled()
+        return !peer.settings().get(DeliveryKeys.BLOCK_GOSSIP_ENABLED)
                 && (decision.role().supplies() || entrance.isThisPeer());
     }
 

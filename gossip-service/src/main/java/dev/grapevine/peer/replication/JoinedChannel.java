@@ -13,6 +13,8 @@ import dev.grapevine.node.MemberPorts;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.large.HeapNeed;
+import dev.grapevine.proto.settings.ChannelKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.Lag;
@@ -20,6 +22,7 @@ import dev.grapevine.state.Ledger;
 import dev.grapevine.state.StateContext;
 import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
+import dev.grapevine.state.deliver.DeliverConfig;
 import dev.grapevine.state.deliver.OrderingNodes;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +73,7 @@ public final class JoinedChannel {
                 peer.waiting(),
                 ports.meters(),
                 peer.gossip().ports().rejections());
-        this.blocks = new BlockPipeline(context, peer.settings().state(), ledger, configuration);
+        this.blocks = new BlockPipeline(context, peer.settings(), ledger, configuration);
         this.gossip = peer.channelRouter().join(id, opened.joinMessage(), incarnation, blocks);
         ZoneEntrance entrance = new ZoneEntrance(gossip, peer.membership(), scheduler);
         ChannelNeighbours neighbours =
@@ -84,20 +87,17 @@ public final class JoinedChannel {
                 ledger,
                 configuration::settings));
         this.state = new StateTransfer(
-                blocks,
-                neighbours,
-                extension.attachments(),
-                !peer.settings().election().orgLeader());
+                blocks, neighbours, extension.attachments(), !peer.settings().get(ElectionKeys.ORG_LEADER));
         this.deliver = new DeliverClient(
                 id,
-                peer.settings().deliver(),
+                new DeliverConfig(peer.settings()),
                 peer.deliverContext(),
                 this::orderingNodes,
                 new OrderedBlocks(blocks, state, ledger, this::supply),
-                () -> ordererUnreachable(peer.settings().election()));
+                () -> ordererUnreachable(new ElectionConfig(peer.settings())));
         this.control = new DeliverControl(peer, gossip, blocks, state, deliver, ledger, entrance);
         this.election = Election.of(
-                peer.settings().election(),
+                new ElectionConfig(peer.settings()),
                 id,
                 ports.self().pkiId(),
                 incarnation,
@@ -110,8 +110,8 @@ public final class JoinedChannel {
                 ports.scheduler(),
                 election::leader,
                 () -> gossip.zones().own().all());
-        this.announcements =
-                new AnnouncementDelay(scheduler, peer.settings().gossip().publishStateInfoInterval(), ledger.height());
+        this.announcements = new AnnouncementDelay(
+                scheduler, peer.settings().get(ChannelKeys.PUBLISH_STATE_INFO_INTERVAL), ledger.height());
         connect(peer);
     }
 
@@ -129,7 +129,7 @@ public final class JoinedChannel {
             state.heightAnnounced(neighbour.ledgerHeight());
             control.peerChanged(neighbour.pkiId());
         });
-        if (!peer.settings().deliver().pushesToGoPeers()) {
+        if (!new DeliverConfig(peer.settings()).pushesToGoPeers()) {
             gossip.onlyForwardToGoPeers();
         }
         gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
@@ -251,7 +251,7 @@ public final class JoinedChannel {
 
     /** An elected leader yields only if another peer is served. Otherwise the leadership would circle through the organisation. */
     private void ordererUnreachable(ElectionConfig config) {
-        if (config.orgLeader() || control.decision().isSupplied()) {
+        if (config.get(ElectionKeys.ORG_LEADER) || control.decision().isSupplied()) {
             election.yieldLeadership();
         }
     }

@@ -2,14 +2,17 @@ package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.ChannelRouter;
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.GossipConfig;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.Member;
+import dev.grapevine.node.MemberSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.deliver.DeliverContext;
 import dev.grapevine.state.deliver.FailedDials;
@@ -23,7 +26,7 @@ import java.util.TreeMap;
 public final class PeerNode extends Member {
     private final ChannelRouter channelRouter;
     private final PeerPorts ports;
-    private final PeerSettings settings;
+    private final SettingValues settings;
     private final BlockVerification blocks;
     private final ChannelTlsRoots tlsRoots;
     private final FailedDials dials;
@@ -40,8 +43,8 @@ public final class PeerNode extends Member {
      *
      * @throws IllegalArgumentException if its own identity is not valid or has expired
      */
-    public PeerNode(PeerPorts ports, PeerSettings settings) {
-        super(ports.member(), settings.member());
+    public PeerNode(PeerPorts ports, SettingValues settings) {
+        super(ports.member(), MemberSettings.of(settings));
         this.ports = ports;
         this.dials = new FailedDials(ports.member().scheduler());
         this.distances = new OrdererDistances(ports.member().scheduler(), ports.orderers());
@@ -53,8 +56,8 @@ public final class PeerNode extends Member {
                 ports.member().scheduler(),
                 ports.member().workers(),
                 ports.trust().crypto()::verifyBlock);
-        channelRouter =
-                new ChannelRouter(gossip(), settings.gossip(), ports.member().memory());
+        channelRouter = new ChannelRouter(
+                gossip(), new GossipConfig(settings), ports.member().memory());
         gossip().handOn(channelRouter);
         departures = new Departures(this, ports.member().scheduler());
         membership().addListener(departures);
@@ -89,7 +92,7 @@ public final class PeerNode extends Member {
         return ports;
     }
 
-    PeerSettings settings() {
+    SettingValues settings() {
         return settings;
     }
 

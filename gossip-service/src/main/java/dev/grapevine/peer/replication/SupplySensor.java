@@ -7,6 +7,10 @@ import dev.grapevine.peer.supply.SupplyDecision;
 import dev.grapevine.peer.supply.SupplyFacts;
 import dev.grapevine.peer.supply.SupplyFacts.Fact;
 import dev.grapevine.proto.RemoteKey;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
@@ -56,10 +60,10 @@ record SupplySensor(
     }
 
     private void readSettings(Set<Fact> facts) {
-        PeerSettings settings = peer.settings();
-        note(facts, Fact.ELECTS, settings.election().useLeaderElection());
-        note(facts, Fact.HAS_FALLBACK, settings.state().ordererFallback() && others.areExchanged());
-        note(facts, Fact.PUSHES, settings.deliver().blockGossipEnabled());
+        SettingValues settings = peer.settings();
+        note(facts, Fact.ELECTS, settings.get(ElectionKeys.USE_LEADER_ELECTION));
+        note(facts, Fact.HAS_FALLBACK, settings.get(StateTransferKeys.ORDERER_FALLBACK) && others.areExchanged());
+        note(facts, Fact.PUSHES, settings.get(DeliveryKeys.BLOCK_GOSSIP_ENABLED));
         note(facts, Fact.INCLUDES_GO_PEERS, channel.includesGoPeers());
     }
 

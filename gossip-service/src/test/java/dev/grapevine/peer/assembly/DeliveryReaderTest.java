@@ -6,7 +6,6 @@ import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.SystemCas;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.state.deliver.AddressOverride;
-import dev.grapevine.state.deliver.DeliverConfig;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,10 +22,7 @@ class DeliveryReaderTest {
                         "[{from: a.example:1, to: b.example:2}]"),
                 Path.of("core.yaml"));
 
-        AddressOverride override = new DeliveryReader(settings)
-                .over(DeliverConfig.defaults())
-                .addressOverrides()
-                .get(0);
+        AddressOverride override = new DeliveryReader(settings).overrides().get(0);
 
         assertThat(TlsTrust.ofPem(override.tlsRoots()).servers())
                 .isNotEmpty()

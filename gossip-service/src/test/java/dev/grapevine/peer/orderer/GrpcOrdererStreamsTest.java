@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.comm.grpc.NettyThreads;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
@@ -98,7 +98,7 @@ class GrpcOrdererStreamsTest {
 
     private Optional<Duration> measure(OrdererEndpoint endpoint) {
         DeliverConfig config =
-                Changed.with(DeliverConfig.defaults(), DeliveryKeys.CONN_TIMEOUT, Duration.ofSeconds(30));
+                new DeliverConfig(SettingValues.DEFAULTS.with(DeliveryKeys.CONN_TIMEOUT, Duration.ofSeconds(30)));
         CompletableFuture<Optional<Duration>> result = new CompletableFuture<>();
         loop.execute(() -> new GrpcOrdererStreams(loop, network, OrdererTls.disabled(), config)
                 .measure(endpoint, result::complete));
@@ -242,7 +242,7 @@ class GrpcOrdererStreamsTest {
     }
 
     private OrdererStream open(OrdererTls tls, OrdererEndpoint endpoint, Duration timeout) {
-        DeliverConfig config = Changed.with(DeliverConfig.defaults(), DeliveryKeys.CONN_TIMEOUT, timeout);
+        DeliverConfig config = new DeliverConfig(SettingValues.DEFAULTS.with(DeliveryKeys.CONN_TIMEOUT, timeout));
         GrpcOrdererStreams streams = new GrpcOrdererStreams(loop, network, tls, config);
         return CompletableFuture.supplyAsync(
                         () -> streams.open(endpoint, SEEK, new Recorder(), new Recorder()), loop::execute)

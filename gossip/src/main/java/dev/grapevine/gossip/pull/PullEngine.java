@@ -11,6 +11,8 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.ArrayList;
@@ -36,7 +38,7 @@ public final class PullEngine {
 
     private final Scheduler scheduler;
     private final Comm comm;
-    private final PullConfig config;
+    private final SettingValues config;
     private final PullFrames frames;
     private final PullItems items;
     private final RejectionLog rejections;
@@ -56,7 +58,7 @@ public final class PullEngine {
     public PullEngine(
             Scheduler scheduler,
             Comm comm,
-            PullConfig config,
+            SettingValues config,
             PullFrames frames,
             PullItems items,
             RejectionLog rejections,
@@ -75,7 +77,7 @@ public final class PullEngine {
 
     /** Begins rounds, the first after one interval. */
     public void start() {
-        next.setAtLatest(config.interval(), this::begin);
+        next.setAtLatest(config.get(GossipKeys.PULL_INTERVAL), this::begin);
     }
 
     /** Begins the next round now, unless one is under way. */
@@ -103,16 +105,16 @@ public final class PullEngine {
     }
 
     private void begin() {
-        next.set(scheduler.untilNext(config.interval()), this::begin);
+        next.set(scheduler.untilNext(config.get(GossipKeys.PULL_INTERVAL)), this::begin);
         end();
-        List<RemotePeer> partners =
-                PeerSelection.pick(items.partners(), config.peers(), partner -> true, scheduler.random());
+        List<RemotePeer> partners = PeerSelection.pick(
+                items.partners(), config.get(GossipKeys.PULL_PEER_NUM), partner -> true, scheduler.random());
         if (partners.isEmpty()) {
             return;
         }
         PullRound fresh = new PullRound();
         round = fresh;
-        phase.set(config.digestWait(), () -> request(fresh));
+        phase.set(config.get(GossipKeys.DIGEST_WAIT_TIME), () -> request(fresh));
         for (RemotePeer partner : partners) {
             PkiId pkiId = partner.pkiId();
             if (pkiId != null) {
@@ -129,7 +131,7 @@ public final class PullEngine {
         if (sources.isEmpty()) {
             end();
         } else {
-            phase.set(config.responseWait(), this::end);
+            phase.set(config.get(GossipKeys.RESPONSE_WAIT_TIME), this::end);
         }
         for (PullRound.Asked source : sources) {
             comm.send(frames.request(source.nonce(), source.items()), source.peer());

@@ -7,6 +7,8 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -33,7 +35,7 @@ final class PullResponder {
     private static final long MAX_UPDATE_BYTES = 64 << 20;
 
     private final Scheduler scheduler;
-    private final PullConfig config;
+    private final SettingValues config;
     private final PullFrames frames;
     private final PullItems items;
     private final RejectionLog rejections;
@@ -44,7 +46,7 @@ final class PullResponder {
 
     PullResponder(
             Scheduler scheduler,
-            PullConfig config,
+            SettingValues config,
             PullFrames frames,
             PullItems items,
             RejectionLog rejections,
@@ -70,7 +72,9 @@ final class PullResponder {
             return;
         }
         long nonce = received.message().message().getHello().getNonce();
-        openUntil.put(peer, scheduler.nanoTime() + config.requestWait().toNanos());
+        openUntil.put(
+                peer,
+                scheduler.nanoTime() + config.get(GossipKeys.REQUEST_WAIT_TIME).toNanos());
         received.respond(frames.digest(nonce, offer.subList(0, Math.min(offer.size(), PullEngine.MAX_ITEMS))));
     }
 

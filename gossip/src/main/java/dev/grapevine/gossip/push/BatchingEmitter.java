@@ -1,5 +1,7 @@
 package dev.grapevine.gossip.push;
 
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ public final class BatchingEmitter {
     private static final long MAX_BYTES = 1 << 26;
 
     private final Alarm alarm;
-    private final PushConfig config;
+    private final SettingValues config;
     private final Consumer<List<PushedMessage>> round;
     private final List<Pending> buffer = new ArrayList<>();
     private long bytes;
@@ -33,7 +35,7 @@ public final class BatchingEmitter {
     }
 
     /** @param round sends what takes part in one round */
-    public BatchingEmitter(Scheduler scheduler, PushConfig config, Consumer<List<PushedMessage>> round) {
+    public BatchingEmitter(Scheduler scheduler, SettingValues config, Consumer<List<PushedMessage>> round) {
         this.alarm = new Alarm(scheduler);
         this.config = config;
         this.round = round;
@@ -44,9 +46,9 @@ public final class BatchingEmitter {
         if (stopped) {
             return;
         }
-        buffer.add(new Pending(outgoing, config.iterations()));
+        buffer.add(new Pending(outgoing, config.get(GossipKeys.PROPAGATE_ITERATIONS)));
         bytes += outgoing.message().size();
-        if (buffer.size() >= config.maxBurstSize() || bytes >= MAX_BYTES) {
+        if (buffer.size() >= config.get(GossipKeys.MAX_PROPAGATION_BURST_SIZE) || bytes >= MAX_BYTES) {
             emit();
         }
         arm();
@@ -81,7 +83,7 @@ public final class BatchingEmitter {
 
     private void arm() {
         if (!alarm.isSet() && !buffer.isEmpty() && !stopped) {
-            alarm.set(config.maxBurstLatency(), () -> {
+            alarm.set(config.get(GossipKeys.MAX_PROPAGATION_BURST_LATENCY), () -> {
                 emit();
                 arm();
             });

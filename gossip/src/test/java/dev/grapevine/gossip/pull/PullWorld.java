@@ -11,6 +11,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -101,7 +102,7 @@ final class PullWorld {
             this.name = name;
             this.items.addAll(items);
             rejections.observe((from, why) -> refusals.add(why.reason()));
-            this.engine = new PullEngine(node, comm(), PullConfig.defaults(), FRAMES, this, rejections, useless::add);
+            this.engine = new PullEngine(node, comm(), SettingValues.DEFAULTS, FRAMES, this, rejections, useless::add);
         }
 
         /** Only sending is ever asked of it. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ class BatchingEmitterTest {
     private final VirtualTime time = new VirtualTime(1);
     private final List<List<PushedMessage>> rounds = new ArrayList<>();
 
-    private BatchingEmitter emitter(PushConfig config) {
+    private BatchingEmitter emitter(SettingValues config) {
         return new BatchingEmitter(time.newNode(), config, rounds::add);
     }
 
@@ -30,7 +32,7 @@ class BatchingEmitterTest {
 
     @Test
     void gathersForTheBurstLatencyThenEmitsTogether() {
-        BatchingEmitter emitter = emitter(PushConfig.defaults());
+        BatchingEmitter emitter = emitter(SettingValues.DEFAULTS);
         emitter.add(message(1));
         emitter.add(message(2));
 
@@ -46,7 +48,11 @@ class BatchingEmitterTest {
 
     @Test
     void emitsAtOnceWhenTheBurstIsFull() {
-        BatchingEmitter emitter = emitter(new PushConfig(Duration.ofSeconds(1), 3, 1, 3));
+        BatchingEmitter emitter = emitter(SettingValues.DEFAULTS
+                .with(GossipKeys.MAX_PROPAGATION_BURST_LATENCY, Duration.ofSeconds(1))
+                .with(GossipKeys.MAX_PROPAGATION_BURST_SIZE, 3)
+                .with(GossipKeys.PROPAGATE_ITERATIONS, 1)
+                .with(GossipKeys.PROPAGATE_PEER_NUM, 3));
 
         emitter.add(message(1));
         emitter.add(message(2));
@@ -57,7 +63,11 @@ class BatchingEmitterTest {
 
     @Test
     void emitsEachMessageTheConfiguredNumberOfTimesThenDiscardsIt() {
-        BatchingEmitter emitter = emitter(new PushConfig(Duration.ofMillis(10), 10, 3, 3));
+        BatchingEmitter emitter = emitter(SettingValues.DEFAULTS
+                .with(GossipKeys.MAX_PROPAGATION_BURST_LATENCY, Duration.ofMillis(10))
+                .with(GossipKeys.MAX_PROPAGATION_BURST_SIZE, 10)
+                .with(GossipKeys.PROPAGATE_ITERATIONS, 3)
+                .with(GossipKeys.PROPAGATE_PEER_NUM, 3));
         emitter.add(message(1));
 
         time.runFor(Duration.ofSeconds(1));
@@ -68,7 +78,11 @@ class BatchingEmitterTest {
 
     @Test
     void emitsAtOnceWhenTheBytesAreUsedUpWhateverTheIterations() {
-        BatchingEmitter emitter = emitter(new PushConfig(Duration.ofSeconds(1), 1000, 5, 3));
+        BatchingEmitter emitter = emitter(SettingValues.DEFAULTS
+                .with(GossipKeys.MAX_PROPAGATION_BURST_LATENCY, Duration.ofSeconds(1))
+                .with(GossipKeys.MAX_PROPAGATION_BURST_SIZE, 1000)
+                .with(GossipKeys.PROPAGATE_ITERATIONS, 5)
+                .with(GossipKeys.PROPAGATE_PEER_NUM, 3));
 
         emitter.add(message(40 << 20));
         emitter.add(message(40 << 20));
@@ -79,7 +93,7 @@ class BatchingEmitterTest {
 
     @Test
     void emitsNothingAfterItWasStopped() {
-        BatchingEmitter emitter = emitter(PushConfig.defaults());
+        BatchingEmitter emitter = emitter(SettingValues.DEFAULTS);
         emitter.add(message(1));
 
         emitter.stop();
@@ -91,7 +105,7 @@ class BatchingEmitterTest {
 
     @Test
     void runsNoTimerWhileNothingIsGathered() {
-        BatchingEmitter emitter = emitter(PushConfig.defaults());
+        BatchingEmitter emitter = emitter(SettingValues.DEFAULTS);
         assertThat(time.step()).isFalse();
 
         emitter.add(message(1));
@@ -102,10 +116,18 @@ class BatchingEmitterTest {
 
     @Test
     void aWrongValueIsRefusedByItsKey() {
-        assertThatThrownBy(() -> new PushConfig(Duration.ofMillis(10), 10, 1, 0))
+        assertThatThrownBy(() -> SettingValues.DEFAULTS
+                        .with(GossipKeys.MAX_PROPAGATION_BURST_LATENCY, Duration.ofMillis(10))
+                        .with(GossipKeys.MAX_PROPAGATION_BURST_SIZE, 10)
+                        .with(GossipKeys.PROPAGATE_ITERATIONS, 1)
+                        .with(GossipKeys.PROPAGATE_PEER_NUM, 0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("peer.gossip.propagatePeerNum is 0");
-        assertThatThrownBy(() -> new PushConfig(Duration.ZERO, 10, 1, 3))
+        assertThatThrownBy(() -> SettingValues.DEFAULTS
+                        .with(GossipKeys.MAX_PROPAGATION_BURST_LATENCY, Duration.ZERO)
+                        .with(GossipKeys.MAX_PROPAGATION_BURST_SIZE, 10)
+                        .with(GossipKeys.PROPAGATE_ITERATIONS, 1)
+                        .with(GossipKeys.PROPAGATE_PEER_NUM, 3))
                 .hasMessageContaining("peer.gossip.maxPropagationBurstLatency");
     }
 }

@@ -1,9 +1,10 @@
 package dev.grapevine.simulation;
 
 import dev.grapevine.discovery.AnchorPeer;
-import dev.grapevine.discovery.DiscoveryConfig;
-import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,12 +20,12 @@ final class SimulatedAddresses {
     }
 
     /** The settings of a peer that replicates, and joins through the first of its organisation. */
-    static PeerSettings settings(MspId organisation, int number) {
+    static SettingValues settings(MspId organisation, int number) {
         String endpoint = host(organisation, number) + ":" + PORT;
-        return PeerSettings.replicating(endpoint)
-                .withDiscovery(DiscoveryConfig.defaults(endpoint)
-                        .withExternalEndpoint(endpoint)
-                        .withBootstrap(host(organisation, 0) + ":" + PORT));
+        return ReplicationReader.REPLICATING
+                .with(MembershipKeys.ENDPOINT, endpoint)
+                .with(MembershipKeys.EXTERNAL_ENDPOINT, endpoint)
+                .with(MembershipKeys.BOOTSTRAP, List.of(host(organisation, 0) + ":" + PORT));
     }
 
     private static String host(MspId organisation, int number) {

@@ -2,11 +2,11 @@ package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.MemoryNetwork;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault.Direction;
 import dev.grapevine.simulation.scenario.NetworkConditions;
@@ -70,7 +70,7 @@ public final class SimulatedNetwork {
     }
 
     /** Adds peers to an organisation and starts them; the first one is everybody's bootstrap peer. */
-    public List<SimulatedPeer> addPeers(MspId organisation, int count, UnaryOperator<PeerSettings> adjust) {
+    public List<SimulatedPeer> addPeers(MspId organisation, int count, UnaryOperator<SettingValues> adjust) {
         List<SimulatedPeer> added = new ArrayList<>();
         for (int number = 0; number < count; number++) {
             added.add(addPeer(organisation, number, adjust));
@@ -80,7 +80,7 @@ public final class SimulatedNetwork {
     }
 
     /** Adds one peer, which does nothing before it is started. */
-    public SimulatedPeer addPeer(MspId organisation, int number, UnaryOperator<PeerSettings> adjust) {
+    public SimulatedPeer addPeer(MspId organisation, int number, UnaryOperator<SettingValues> adjust) {
         SimulatedPeer peer = new SimulatedPeer(
                 this,
                 peers.size(),

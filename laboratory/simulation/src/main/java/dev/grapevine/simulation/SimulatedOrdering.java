@@ -3,11 +3,11 @@ package dev.grapevine.simulation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
-import dev.grapevine.state.deliver.DeliverConfig;
 import dev.grapevine.state.deliver.OrderingNodes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class SimulatedOrdering {
     private static final int LIARS = 1;
 
     /** A peer gives up a silent dial after this time, and a silent stream after twice this time. */
-    private static final Duration TIMEOUT = DeliverConfig.defaults().connTimeout();
+    private static final Duration TIMEOUT = DeliveryKeys.CONN_TIMEOUT.defaultValue();
 
     private final Map<ChannelId, OrderedChain> chains = new TreeMap<>();
     private final ChannelId first;

@@ -18,12 +18,13 @@ import dev.grapevine.peer.replication.ChannelTrust;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Behaviour;
 import dev.grapevine.state.InMemoryLedger;
@@ -47,7 +48,7 @@ public final class SimulatedPeer {
     private final String address;
     private final Map<ChannelId, Stored> disk = new TreeMap<>();
     private final SimulatedMeters meters = new SimulatedMeters();
-    private PeerSettings settings;
+    private SettingValues settings;
     private IncarnationStore incarnations = IncarnationStore.inMemory();
     private MembershipSnapshotStore members = MembershipSnapshotStore.NONE;
     private Duration syncTime = Duration.ofMillis(1);
@@ -101,12 +102,12 @@ public final class SimulatedPeer {
         }
     }
 
-    SimulatedPeer(SimulatedNetwork network, int number, SigningIdentity identity, PeerSettings settings) {
-        this(network, number, identity, settings, settings.discovery().endpoint());
+    SimulatedPeer(SimulatedNetwork network, int number, SigningIdentity identity, SettingValues settings) {
+        this(network, number, identity, settings, settings.get(MembershipKeys.ENDPOINT));
     }
 
     private SimulatedPeer(
-            SimulatedNetwork network, int number, SigningIdentity identity, PeerSettings settings, String address) {
+            SimulatedNetwork network, int number, SigningIdentity identity, SettingValues settings, String address) {
         this.network = network;
         this.number = number;
         this.identity = identity;
@@ -134,7 +135,7 @@ public final class SimulatedPeer {
     }
 
     /** Changes its settings, from its next start on. */
-    public void reconfigure(UnaryOperator<PeerSettings> change) {
+    public void reconfigure(UnaryOperator<SettingValues> change) {
         settings = change.apply(settings);
     }
 
@@ -319,7 +320,7 @@ public final class SimulatedPeer {
 
     /** Whether other organisations may know of it. */
     public boolean isExternal() {
-        return !settings.discovery().externalEndpoint().isEmpty();
+        return !settings.get(MembershipKeys.EXTERNAL_ENDPOINT).isEmpty();
     }
 
     /** How many others it believes to be alive. */

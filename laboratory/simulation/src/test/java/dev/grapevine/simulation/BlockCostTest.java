@@ -12,16 +12,15 @@ import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.ChannelTrust;
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.VirtualTime;
-import dev.grapevine.state.StateConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,7 +55,7 @@ class BlockCostTest {
      * @param adjust says what kind of peers they are
      * @param loss fraction of the frames that get lost meanwhile
      */
-    private void spread(UnaryOperator<PeerSettings> adjust, double loss) {
+    private void spread(UnaryOperator<SettingValues> adjust, double loss) {
         ModelledChain chain = new ModelledChain(channel);
         SimulatedNetwork network =
                 new SimulatedNetwork(new VirtualTime(8), channel, chain.configuration(), credentials);
@@ -102,9 +101,8 @@ class BlockCostTest {
         }
     }
 
-    private static PeerSettings pushingOnly(PeerSettings settings) {
-        return settings.withState(Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0))
-                .withExtensions(false);
+    private static SettingValues pushingOnly(SettingValues settings) {
+        return settings.with(StateTransferKeys.CHANNEL_SIZE, 0).with(ExtensionKeys.EXTENSIONS, false);
     }
 
     @Test
@@ -126,7 +124,7 @@ class BlockCostTest {
 
     @Test
     void eachPeerVerifiesEachBlockOnceThoughStateTransferBringsWhatGossipBringsToo() {
-        spread(settings -> settings.withExtensions(false), 0.2);
+        spread(settings -> settings.with(ExtensionKeys.EXTENSIONS, false), 0.2);
 
         assertThat(pushes).isGreaterThan(PEERS * BLOCKS);
         assertThat(transferred).isGreaterThan(BLOCKS / 4);

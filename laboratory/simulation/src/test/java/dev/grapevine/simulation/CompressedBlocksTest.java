@@ -4,6 +4,7 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Random;
@@ -49,13 +50,10 @@ class CompressedBlocksTest {
     @Test
     void peersWithoutCompressionOrExtensionsTakePart() {
         scenario.network()
-                .addPeer(ORG1, PEERS, settings -> settings.withExtensions(false))
+                .addPeer(ORG1, PEERS, settings -> settings.with(ExtensionKeys.EXTENSIONS, false))
                 .start();
         scenario.network()
-                .addPeer(
-                        ORG1,
-                        PEERS + 1,
-                        settings -> settings.withComm(settings.comm().withCompressBlocks(false)))
+                .addPeer(ORG1, PEERS + 1, settings -> settings.with(ExtensionKeys.COMPRESS_BLOCKS, false))
                 .start();
         scenario.settles();
 

@@ -2,6 +2,7 @@ package dev.grapevine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,8 @@ class ExceptionsTest {
     private static void survives(long seed, double calls, double questions) {
         RandomFaults faults = new RandomFaults(seed);
         boolean extensions = seed % 2 == 0;
-        Scenario scenario = Scenario.standingOn(seed, PEERS, faults, settings -> settings.withExtensions(extensions));
+        Scenario scenario = Scenario.standingOn(
+                seed, PEERS, faults, settings -> settings.with(ExtensionKeys.EXTENSIONS, extensions));
         scenario.settles();
 
         faults.happen(calls, questions);

@@ -4,16 +4,16 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.channel.GossipConfig;
-import dev.grapevine.election.ElectionConfig;
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.settings.ChannelKeys;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.VirtualTime;
-import dev.grapevine.state.StateConfig;
-import dev.grapevine.state.deliver.DeliverConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,15 +49,15 @@ class FabricChannelTest {
     }
 
     /** Three peers of Org1, of which the first has the ordering service to itself. */
-    private List<SimulatedPeer> threePeers(UnaryOperator<PeerSettings> adjust) {
+    private List<SimulatedPeer> threePeers(UnaryOperator<SettingValues> adjust) {
         List<SimulatedPeer> peers = network.addPeers(ORG1, 3, settings -> adjust.apply(leadingIfFirst(settings)));
         assertThat(network.runUntil(network::isComplete, Duration.ofMinutes(1))).isTrue();
         return peers;
     }
 
-    private static PeerSettings leadingIfFirst(PeerSettings settings) {
-        boolean first = settings.discovery().endpoint().startsWith("peer0.org1");
-        return settings.withElection(first ? ElectionConfig.defaults().leading() : ElectionConfig.defaults());
+    private static SettingValues leadingIfFirst(SettingValues settings) {
+        boolean first = settings.get(MembershipKeys.ENDPOINT).startsWith("peer0.org1");
+        return settings.with(ElectionKeys.USE_LEADER_ELECTION, false).with(ElectionKeys.ORG_LEADER, first);
     }
 
     private void order(int first, int last) {
@@ -81,9 +81,7 @@ class FabricChannelTest {
 
     @Test
     void arriveByPush() {
-        threePeers(
-                settings -> settings.withState(Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0))
-                        .withExtensions(false));
+        threePeers(settings -> settings.with(StateTransferKeys.CHANNEL_SIZE, 0).with(ExtensionKeys.EXTENSIONS, false));
 
         orderOneAfterTheOther();
 
@@ -112,9 +110,10 @@ class FabricChannelTest {
 
     @Test
     void arriveByPullAlone() {
-        List<SimulatedPeer> peers = threePeers(settings -> settings.withGossip(rememberingAllBlocks(settings.gossip()))
-                .withState(Changed.with(StateConfig.defaults(), StateTransferKeys.CHANNEL_SIZE, 0))
-                .withExtensions(false));
+        List<SimulatedPeer> peers =
+                threePeers(settings -> settings.with(ChannelKeys.MAX_BLOCK_COUNT_TO_STORE, LAST_BLOCK + 1)
+                        .with(StateTransferKeys.CHANNEL_SIZE, 0)
+                        .with(ExtensionKeys.EXTENSIONS, false));
 
         for (int first = 1; first <= LAST_BLOCK; first += 16) {
             network.partition(peers.subList(0, 1));
@@ -130,22 +129,11 @@ class FabricChannelTest {
         assertThat(traffic.pushed() + traffic.transferred()).isZero();
     }
 
-    private static GossipConfig rememberingAllBlocks(GossipConfig config) {
-        return new GossipConfig(
-                config.push(),
-                config.pull(),
-                config.requestStateInfoInterval(),
-                config.publishStateInfoInterval(),
-                config.membershipTrackerInterval(),
-                config.leaderAliveThreshold(),
-                LAST_BLOCK + 1);
-    }
-
     @Test
     void arriveByStateTransferAloneAndInTheOtherOrganisationToo() {
-        network.addPeers(ORG1, 3, settings -> leadingIfFirst(settings).withDeliver(withoutGossip()));
+        network.addPeers(ORG1, 3, settings -> leadingIfFirst(settings).with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, false));
         network.peers().get(0).listenAlsoAt("localhost:17151");
-        network.addPeers(ORG2, 1, settings -> settings.withElection(ElectionConfig.defaults()));
+        network.addPeers(ORG2, 1, settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false));
         assertThat(network.runUntil(network::isComplete, Duration.ofMinutes(2))).isTrue();
 
         order(1, LAST_BLOCK);
@@ -153,20 +141,5 @@ class FabricChannelTest {
         allBlocksArrive(Duration.ofMinutes(1));
         assertThat(traffic.transferred()).isPositive();
         assertThat(traffic.pushed() + traffic.pulled()).isZero();
-    }
-
-    private static DeliverConfig withoutGossip() {
-        DeliverConfig config = DeliverConfig.defaults();
-        return new DeliverConfig(
-                config.reconnectTotalTimeThreshold(),
-                config.reconnectBackoffThreshold(),
-                config.minimalReconnectInterval(),
-                config.connTimeout(),
-                config.keepaliveInterval(),
-                config.keepaliveTimeout(),
-                false,
-                config.addressOverrides(),
-                config.blockCensorshipTimeout(),
-                config.comparing());
     }
 }

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault;
 import dev.grapevine.state.Lag;
@@ -69,19 +70,20 @@ class FarBehindTest {
     void anOrganisationWithoutALeaderGetsItsBlocksOnceOneIsConfigured() {
         Scenario scenario = Scenario.running(3, 1);
         SimulatedPeer peer = scenario.peer(0);
-        restart(peer, settings -> settings.withElection(ElectionConfig.defaults()));
+        restart(peer, settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false));
         scenario.order(3);
         scenario.network().run(Duration.ofMinutes(1));
         assertThat(lag(scenario, peer)).isEqualTo(3);
 
         restart(
                 peer,
-                settings -> settings.withElection(ElectionConfig.defaults().leading()));
+                settings ->
+                        settings.with(ElectionKeys.USE_LEADER_ELECTION, false).with(ElectionKeys.ORG_LEADER, true));
 
         scenario.allBlocksArriveWithin(Duration.ofSeconds(10));
     }
 
-    private static void restart(SimulatedPeer peer, UnaryOperator<PeerSettings> change) {
+    private static void restart(SimulatedPeer peer, UnaryOperator<SettingValues> change) {
         peer.crash();
         peer.reconfigure(change);
         peer.start();
@@ -141,9 +143,10 @@ class FarBehindTest {
                 7,
                 1 + followers,
                 settings -> added.getAndIncrement() == 0
-                        ? settings.withElection(ElectionConfig.defaults().leading())
-                                .withExtensions(leaderHasExtensions)
-                        : settings.withElection(ElectionConfig.defaults()));
+                        ? settings.with(ElectionKeys.USE_LEADER_ELECTION, false)
+                                .with(ElectionKeys.ORG_LEADER, true)
+                                .with(ExtensionKeys.EXTENSIONS, leaderHasExtensions)
+                        : settings.with(ElectionKeys.USE_LEADER_ELECTION, false));
         scenario.peers().stream().skip(1).forEach(SimulatedPeer::crash);
         scenario.order(40);
         scenario.allBlocksArriveWithin(Duration.ofSeconds(10));

@@ -4,9 +4,7 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -91,13 +89,8 @@ class LeadershipTest {
         Scenario scenario = Scenario.running(
                 23,
                 6,
-                settings -> settings.withDeliver(Changed.with(
-                        Changed.with(
-                                DeliverConfig.defaults(),
-                                DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD,
-                                Duration.ofSeconds(20)),
-                        DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
-                        Duration.ofSeconds(5))));
+                settings -> settings.with(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(20))
+                        .with(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD, Duration.ofSeconds(5)));
         SimulatedPeer cutOff = scenario.leader(ORG1);
 
         scenario.network().cutOffFromOrdering(List.of(cutOff));

@@ -7,6 +7,8 @@ import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.proto.MalformedMessageException;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault.Direction;
 import dev.grapevine.state.Ledger;
@@ -49,11 +51,11 @@ class MissedBlocksTest {
                 seed,
                 PLAIN + 1,
                 settings -> Scenario.pushingToAll(settings)
-                        .withExtensions(!settings.discovery()
-                                .endpoint()
-                                .equals(SimulatedAddresses.settings(Scenario.ORG1, PLAIN)
-                                        .discovery()
-                                        .endpoint())));
+                        .with(
+                                ExtensionKeys.EXTENSIONS,
+                                !settings.get(MembershipKeys.ENDPOINT)
+                                        .equals(SimulatedAddresses.settings(Scenario.ORG1, PLAIN)
+                                                .get(MembershipKeys.ENDPOINT))));
         SimulatedPeer plain = scenario.peer(PLAIN);
         plain.crash();
         plain.standOn(new AsksForNothing());

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.Frame;
-import dev.grapevine.election.ElectionConfig;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
@@ -39,12 +40,11 @@ class MixedBlockCostTest {
         int leader = plainLeader ? 0 : PLAIN;
         Scenario scenario = Scenario.running(3, PEERS, settings -> {
             int number = added.getAndIncrement();
-            return settings.withExtensions(number >= PLAIN)
-                    .withDeliver(
-                            number == leader
-                                    ? Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, true)
-                                    : settings.deliver())
-                    .withElection(number == leader ? ElectionConfig.defaults().leading() : ElectionConfig.defaults());
+            SettingValues own = settings.with(ExtensionKeys.EXTENSIONS, number >= PLAIN)
+                    .with(ElectionKeys.USE_LEADER_ELECTION, false);
+            return number == leader
+                    ? own.with(ElectionKeys.ORG_LEADER, true).with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, true)
+                    : own;
         });
         scenario.network().observe(this::see);
 

@@ -3,6 +3,7 @@ package dev.grapevine.simulation;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +26,10 @@ class MixedLeadershipTest {
     private static Scenario mixed(long seed) {
         AtomicInteger added = new AtomicInteger();
         return Scenario.running(
-                seed, 8, settings -> Scenario.pushingToAll(settings).withExtensions(added.getAndIncrement() % 2 == 0));
+                seed,
+                8,
+                settings -> Scenario.pushingToAll(settings)
+                        .with(ExtensionKeys.EXTENSIONS, added.getAndIncrement() % 2 == 0));
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.grapevine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.health.MemberFindings;
 import dev.grapevine.peer.page.NetworkView;
 import dev.grapevine.peer.page.PeerFields;
@@ -11,6 +10,8 @@ import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,9 +67,13 @@ class NetworkViewTest {
     void allPeersGiveTheSamePictureOfStaticLeaders() {
         Scenario scenario = Scenario.starting(1, 0, Scenario.ORG1);
         for (int number = 0; number < 3; number++) {
-            ElectionConfig election = number < 2 ? ElectionConfig.defaults().leading() : ElectionConfig.defaults();
+            boolean leads = number < 2;
             scenario.network()
-                    .addPeer(Scenario.ORG1, number, settings -> settings.withElection(election))
+                    .addPeer(
+                            Scenario.ORG1,
+                            number,
+                            settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false)
+                                    .with(ElectionKeys.ORG_LEADER, leads))
                     .start();
         }
         scenario.order(3);
@@ -102,8 +107,7 @@ class NetworkViewTest {
 
     @Test
     void theStreamOfALeaderWithoutExtensionsIsUnknown() {
-        Scenario scenario = Scenario.running(
-                1, 1, settings -> settings.withDiscovery(settings.discovery().withExtensions(false)));
+        Scenario scenario = Scenario.running(1, 1, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         SimulatedPeer watcher = scenario.network().addPeer(Scenario.ORG1, 1, settings -> settings);
         scenario.network().cutOffFromOrdering(List.of(watcher));
         watcher.start();
@@ -177,12 +181,12 @@ class NetworkViewTest {
     /** A Go peer that has only heard of a dead peer lists it for ever, so the others learn it again after they have forgotten it. */
     @Test
     void aPeerThatIsOnlyKnownFromTheListsOfOthersRaisesNoFinding() {
-        Scenario scenario = Scenario.running(1, 3, settings -> settings.withExtensions(false));
+        Scenario scenario = Scenario.running(1, 3, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         SimulatedPeer retired = scenario.peer(2);
         retired.crash();
         scenario.network().run(Duration.ofMinutes(1));
-        SimulatedPeer newcomer =
-                scenario.network().addPeer(Scenario.ORG1, 3, settings -> settings.withExtensions(false));
+        SimulatedPeer newcomer = scenario.network()
+                .addPeer(Scenario.ORG1, 3, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         newcomer.start();
         scenario.network().run(A_WHILE);
 
@@ -245,7 +249,7 @@ class NetworkViewTest {
                         "Pulling for the organisation, because it is elected or configured as a leader.");
 
         scenario.network()
-                .addPeer(Scenario.ORG1, 1, settings -> settings.withExtensions(false))
+                .addPeer(Scenario.ORG1, 1, settings -> settings.with(ExtensionKeys.EXTENSIONS, false))
                 .start();
         scenario.network().run(A_WHILE);
 

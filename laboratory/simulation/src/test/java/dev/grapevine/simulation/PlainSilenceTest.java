@@ -1,5 +1,6 @@
 package dev.grapevine.simulation;
 
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,7 @@ class PlainSilenceTest {
     private static final Duration BETWEEN_TWO_HEARTBEATS = Duration.ofMillis(1700);
 
     private static Scenario running(long seed) {
-        Scenario scenario = Scenario.running(seed, PEERS, settings -> settings.withExtensions(false));
+        Scenario scenario = Scenario.running(seed, PEERS, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         scenario.network().run(BETWEEN_TWO_HEARTBEATS.multipliedBy(seed));
         return scenario;
     }

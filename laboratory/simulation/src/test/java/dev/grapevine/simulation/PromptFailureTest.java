@@ -5,6 +5,7 @@ import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.memory.DeadAddress;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,7 +96,7 @@ class PromptFailureTest {
     void besidePlainPeersFailuresAreNoticedAsInFabricAndNobodyIsMissedByMistake() {
         SimulatedNetwork network = new ModelledNetwork(84, ORG1, ORG2).network();
         network.addPeers(ORG1, 8);
-        network.addPeers(ORG2, 4, settings -> settings.withExtensions(false));
+        network.addPeers(ORG2, 4, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         assertThat(network.runUntil(network::isComplete, Duration.ofSeconds(60)))
                 .isTrue();
         for (int minute = 0; minute < 3; minute++) {
@@ -228,7 +229,7 @@ class PromptFailureTest {
                     .addPeer(
                             ORG1,
                             number,
-                            settings -> Scenario.pushingToAll(settings).withExtensions(!go))
+                            settings -> Scenario.pushingToAll(settings).with(ExtensionKeys.EXTENSIONS, !go))
                     .start();
         }
         List<SimulatedPeer> dead = deaths(scenario);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.data.CounterShares;
 import dev.grapevine.data.Scope;
 import dev.grapevine.data.SharedEntries;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -21,7 +22,8 @@ class RemoteKeyTest {
     private final SimulatedHsms hsms = new SimulatedHsms();
 
     private Scenario running(boolean extensions) {
-        Scenario scenario = Scenario.standingOn(5, PEERS, hsms, settings -> settings.withExtensions(extensions));
+        Scenario scenario =
+                Scenario.standingOn(5, PEERS, hsms, settings -> settings.with(ExtensionKeys.EXTENSIONS, extensions));
         scenario.settles();
         return scenario;
     }

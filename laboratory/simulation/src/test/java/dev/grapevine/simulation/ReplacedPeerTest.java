@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.Capability;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,8 +45,7 @@ class ReplacedPeerTest {
         scenario.settles();
         SimulatedPeer peer = scenario.peer(scenario.peers().size() - 1);
         if (!how.bootstrap()) {
-            peer.reconfigure(
-                    settings -> settings.withDiscovery(settings.discovery().withBootstrap()));
+            peer.reconfigure(settings -> settings.with(MembershipKeys.BOOTSTRAP, List.of()));
         }
 
         for (int revision : REVISIONS) {
@@ -55,8 +56,8 @@ class ReplacedPeerTest {
             }
             scenario.network().run(how.away());
             peer.loseDisk();
-            peer.reconfigure(settings -> settings.withExtensions(revision > 0)
-                    .withDiscovery(settings.discovery().withRevision(revision)));
+            peer.reconfigure(settings -> settings.with(ExtensionKeys.EXTENSIONS, revision > 0)
+                    .with(ExtensionKeys.SHARED_DATA_ENABLED, revision == Capability.REVISION));
             peer.start();
 
             scenario.within(

@@ -3,11 +3,11 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class Scenario {
         return running(seed, peers, UnaryOperator.identity());
     }
 
-    public static Scenario running(long seed, int peers, UnaryOperator<PeerSettings> adjust) {
+    public static Scenario running(long seed, int peers, UnaryOperator<SettingValues> adjust) {
         Scenario scenario = new Scenario(new ModelledNetwork(seed, ORG1));
         scenario.network.addPeers(ORG1, peers, adjust);
         scenario.settles();
@@ -55,8 +55,8 @@ public final class Scenario {
     }
 
     /** Lets a peer push to Go peers, and take part in their election. */
-    public static PeerSettings pushingToAll(PeerSettings settings) {
-        return settings.withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, true));
+    public static SettingValues pushingToAll(SettingValues settings) {
+        return settings.with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, true);
     }
 
     /** Returns the seeds of a test. {@code -Dseeds=1000} asks for more, and {@code -Dseeds.from=1001} for others. */
@@ -74,7 +74,7 @@ public final class Scenario {
 
     /** One organisation, whose peers have only just started and stand on what a test gives them. */
     static Scenario standingOn(
-            long seed, int peers, SimulatedPeer.Surroundings surroundings, UnaryOperator<PeerSettings> adjust) {
+            long seed, int peers, SimulatedPeer.Surroundings surroundings, UnaryOperator<SettingValues> adjust) {
         Scenario scenario = new Scenario(new ModelledNetwork(seed, ORG1));
         for (int number = 0; number < peers; number++) {
             SimulatedPeer peer = scenario.network.addPeer(ORG1, number, adjust);
@@ -133,7 +133,7 @@ public final class Scenario {
 
     /** Labels a peer from its next start on. */
     public static void label(SimulatedPeer peer, String zone) {
-        peer.reconfigure(settings -> settings.withDiscovery(settings.discovery().withZone(zone)));
+        peer.reconfigure(settings -> settings.with(MembershipKeys.ZONE, zone));
     }
 
     public void order(ByteString content) {

@@ -11,6 +11,7 @@ import dev.grapevine.data.lease.Lease;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,8 +137,8 @@ class SharedDataTest {
         Scenario scenario = Scenario.starting(1, PEERS, Scenario.ORG1);
         List<SimulatedPeer> sharing = List.copyOf(scenario.peers());
         sharing.forEach(peer -> peer.node().shareData(new NoStorage()));
-        SimulatedPeer plain =
-                scenario.network().addPeer(Scenario.ORG1, PEERS, settings -> settings.withExtensions(false));
+        SimulatedPeer plain = scenario.network()
+                .addPeer(Scenario.ORG1, PEERS, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         plain.start();
         List<Optional<Extension>> heard = new ArrayList<>();
         plain.loop()

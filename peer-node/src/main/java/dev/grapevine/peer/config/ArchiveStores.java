@@ -7,6 +7,7 @@ import dev.grapevine.node.config.Settings;
 import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.settings.S3Keys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +22,11 @@ public final class ArchiveStores {
      *
      * @throws IllegalArgumentException if the settings for S3 cannot be used, or its module is missing
      */
-    public static Optional<ObjectStore> open(ServiceSettings settings) {
+    public static Optional<ObjectStore> open(SettingValues settings) {
         if (settings.get(S3Keys.BUCKET).isEmpty()) {
             return settings.get(LedgerKeys.RETENTION_ARCHIVE_DIR).map(DirectoryStore::new);
         }
-        return Optional.of(s3(S3Provider.class.getClassLoader()).open(settings.values()));
+        return Optional.of(s3(S3Provider.class.getClassLoader()).open(settings));
     }
 
     static S3Provider s3(ClassLoader loader) {

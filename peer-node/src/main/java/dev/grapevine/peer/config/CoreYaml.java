@@ -4,8 +4,8 @@ import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
-import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,12 +64,7 @@ public final class CoreYaml {
     /** Reads every key. The settings have the errors afterwards. */
     static PeerConfiguration build(Settings settings, List<String> ignored, List<String> unknown) {
         NodeConfiguration node = NodeConfiguration.of(settings);
-        PeerReader reader = new PeerReader(settings);
-        return new PeerConfiguration(
-                node,
-                new ReplicationReader(settings).protocol(node.settings()),
-                reader.over(ServiceSettings.defaults()),
-                ignored,
-                unknown);
+        SettingValues values = PeerReader.read(settings);
+        return new PeerConfiguration(node, settings.values(), values, LaunchReader.read(settings), ignored, unknown);
     }
 }

@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 /**
  * Converts the keys of Docker to the names and types of the engine's API.
  *
- * @param changed selects the keys that replace current settings
+ * @param wins selects the keys that take precedence over an application's own {@link DockerSettings}
  */
-record DockerReader(ValueSource values, Predicate<Key<?>> changed) {
+record DockerReader(ValueSource values, Predicate<Key<?>> wins) {
     private static final String HOST_CONFIG = "vm.docker.hostConfig.";
     private static final String LOG_CONFIG = "LogConfig";
     private static final Set<String> LEVELS = Set.of("debug", "info", "warn", "error", "dpanic", "panic", "fatal");
@@ -30,57 +30,57 @@ record DockerReader(ValueSource values, Predicate<Key<?>> changed) {
         return new DockerReader(values, key -> true).over(empty);
     }
 
-    DockerSettings over(DockerSettings current) {
+    DockerSettings over(DockerSettings own) {
         return new DockerSettings(
-                getOrKeep(DockerKeys.ENDPOINT, current.endpoint()),
-                tls(current.tls()),
-                name(PeerKeys.NETWORK_ID, current.networkId()),
-                name(PeerKeys.ID, current.peerId()),
-                images(current.images()),
-                hostConfig(current.hostConfig()),
-                environment(current.environment()),
-                getOrKeep(DockerKeys.ATTACH_STDOUT, current.attachStdout()));
+                choose(DockerKeys.ENDPOINT, own.endpoint()),
+                tls(own.tls()),
+                name(PeerKeys.NETWORK_ID, own.networkId()),
+                name(PeerKeys.ID, own.peerId()),
+                images(own.images()),
+                hostConfig(own.hostConfig()),
+                environment(own.environment()),
+                choose(DockerKeys.ATTACH_STDOUT, own.attachStdout()));
     }
 
-    private <T> T getOrKeep(Key<T> key, T current) {
-        return changed.test(key) ? values.get(key) : current;
+    private <T> T choose(Key<T> key, T own) {
+        return wins.test(key) ? values.get(key) : own;
     }
 
     /** The default of a display name is not part of the names of images and containers. */
-    private String name(Key<String> key, String current) {
-        return changed.test(key) ? values.find(key).orElse("") : current;
+    private String name(Key<String> key, String own) {
+        return wins.test(key) ? values.find(key).orElse("") : own;
     }
 
-    private Optional<DockerSettings.Tls> tls(Optional<DockerSettings.Tls> current) {
-        if (!getOrKeep(DockerKeys.TLS_ENABLED, current.isPresent())) {
+    private Optional<DockerSettings.Tls> tls(Optional<DockerSettings.Tls> own) {
+        if (!choose(DockerKeys.TLS_ENABLED, own.isPresent())) {
             return Optional.empty();
         }
-        DockerSettings.Tls files = current.orElseGet(() -> new DockerSettings.Tls(
+        DockerSettings.Tls files = own.orElseGet(() -> new DockerSettings.Tls(
                 values.get(DockerKeys.TLS_CA_FILE),
                 values.get(DockerKeys.TLS_CERT_FILE),
                 values.get(DockerKeys.TLS_KEY_FILE)));
         return Optional.of(new DockerSettings.Tls(
-                getOrKeep(DockerKeys.TLS_CA_FILE, files.ca()),
-                getOrKeep(DockerKeys.TLS_CERT_FILE, files.certificate()),
-                getOrKeep(DockerKeys.TLS_KEY_FILE, files.key())));
+                choose(DockerKeys.TLS_CA_FILE, files.ca()),
+                choose(DockerKeys.TLS_CERT_FILE, files.certificate()),
+                choose(DockerKeys.TLS_KEY_FILE, files.key())));
     }
 
-    private DockerSettings.Images images(DockerSettings.Images current) {
+    private DockerSettings.Images images(DockerSettings.Images own) {
         return new DockerSettings.Images(
-                getOrKeep(DockerKeys.BUILDER, current.goBuilder()),
-                getOrKeep(DockerKeys.GOLANG_RUNTIME, current.goRuntime()),
-                getOrKeep(DockerKeys.JAVA_RUNTIME, current.javaRuntime()),
-                getOrKeep(DockerKeys.NODE_RUNTIME, current.nodeRuntime()),
-                getOrKeep(DockerKeys.GOLANG_DYNAMIC_LINK, current.dynamicLink()),
-                getOrKeep(DockerKeys.PULL, current.pull()));
+                choose(DockerKeys.BUILDER, own.goBuilder()),
+                choose(DockerKeys.GOLANG_RUNTIME, own.goRuntime()),
+                choose(DockerKeys.JAVA_RUNTIME, own.javaRuntime()),
+                choose(DockerKeys.NODE_RUNTIME, own.nodeRuntime()),
+                choose(DockerKeys.GOLANG_DYNAMIC_LINK, own.dynamicLink()),
+                choose(DockerKeys.PULL, own.pull()));
     }
 
     /** Passes on each declared key below {@code hostConfig} that has a value or a default. */
-    private Map<String, Object> hostConfig(Map<String, Object> current) {
-        Map<String, Object> config = new HashMap<>(current);
+    private Map<String, Object> hostConfig(Map<String, Object> own) {
+        Map<String, Object> config = new HashMap<>(own);
         for (Key<?> key : DockerKeys.SECTION.keys()) {
             String field = key.name().replace(HOST_CONFIG, "");
-            if (!field.contains(".") && changed.test(key)) {
+            if (!field.contains(".") && wins.test(key)) {
                 boolean isSet = values.find(key)
                         .filter(value -> !value.equals(List.of()))
                         .isPresent();
@@ -93,17 +93,17 @@ record DockerReader(ValueSource values, Predicate<Key<?>> changed) {
     }
 
     private void putLogField(Map<String, Object> config, String field, Key<?> key) {
-        if (changed.test(key)) {
+        if (wins.test(key)) {
             Map<Object, Object> log = new HashMap<>(config.get(LOG_CONFIG) instanceof Map<?, ?> old ? old : Map.of());
             log.put(field, values.get(key));
             config.put(LOG_CONFIG, Map.copyOf(log));
         }
     }
 
-    private List<String> environment(List<String> current) {
-        List<String> variables = new ArrayList<>(current);
+    private List<String> environment(List<String> own) {
+        List<String> variables = new ArrayList<>(own);
         for (Key<String> key : List.of(DockerKeys.LOGGING_LEVEL, DockerKeys.LOGGING_SHIM, DockerKeys.LOGGING_FORMAT)) {
-            if (changed.test(key)) {
+            if (wins.test(key)) {
                 String prefix = YamlTree.environmentName(key.name()) + "=";
                 variables.removeIf(variable -> variable.startsWith(prefix));
                 variables.add(prefix + (key.equals(DockerKeys.LOGGING_FORMAT) ? values.get(key) : level(key)));

@@ -1,14 +1,19 @@
 package dev.grapevine.peer.config;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.PeerBackup;
+import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.HistoryMode;
-import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
@@ -17,31 +22,49 @@ public final class LedgerSettings {
     private LedgerSettings() {}
 
     /** Returns the directory for snapshots. */
-    public static Path snapshots(Path storage, ServiceSettings services) {
-        return services.snapshots().orElseGet(() -> storage.resolve("snapshots"));
+    public static Path snapshots(Path storage, SettingValues values) {
+        return values.get(LedgerKeys.SNAPSHOTS_ROOT_DIR).orElseGet(() -> storage.resolve("snapshots"));
+    }
+
+    /** Returns the only directory to which backups are written. */
+    public static Path backups(Path storage, SettingValues values) {
+        return values.get(LedgerKeys.BACKUPS_ROOT_DIR)
+                .orElseGet(() -> storage.resolve("backups"))
+                .toAbsolutePath();
+    }
+
+    public static PeerBackup backup(Path storage, SettingValues values, LedgerDirectory ledgers) {
+        return new PeerBackup(
+                storage,
+                ledgers,
+                new BackupDirectory(backups(storage, values)),
+                values.get(LedgerKeys.BACKUPS_KEEP),
+                (channel, conditions) -> PrivateDataTakeover.reportPending(storage, channel, conditions));
+    }
+
+    public static StateDatabase stateDatabase(SettingValues values) {
+        return values.get(LedgerKeys.STATE_DATABASE).equalsIgnoreCase("CouchDB")
+                ? StateDatabase.COUCHDB
+                : StateDatabase.LEVELDB;
     }
 
     public static ValidationSettings validation(
-            MspId organisation,
-            PeerSettings settings,
-            ServiceSettings services,
-            SignatureProvider provider,
-            Executor workers) {
-        CouchDbSettings couchDb = services.couchDb();
+            MspId organisation, SettingValues values, SignatureProvider provider, Executor workers) {
         return new ValidationSettings(
-                services.stateDatabase(),
+                stateDatabase(values),
                 provider,
                 workers,
-                PrivateDataSettings.of(organisation, settings.privateData().values()),
-                new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())),
-                services.get(LedgerKeys.TRUST_VALIDATION_CODES),
-                history(services));
+                PrivateDataSettings.of(organisation, values),
+                new QuerySettings(
+                        values.get(LedgerKeys.INTERNAL_QUERY_LIMIT), new ReadCache(values.get(LedgerKeys.CACHE_SIZE))),
+                values.get(LedgerKeys.TRUST_VALIDATION_CODES),
+                history(values));
     }
 
-    private static HistoryMode history(ServiceSettings services) {
-        if (services.get(LedgerKeys.ENABLE_HISTORY_DATABASE)) {
+    private static HistoryMode history(SettingValues values) {
+        if (values.get(LedgerKeys.ENABLE_HISTORY_DATABASE)) {
             return HistoryMode.ENABLED;
         }
-        return services.get(LedgerKeys.DELETE_DISABLED_HISTORY) ? HistoryMode.DELETED : HistoryMode.DISABLED;
+        return values.get(LedgerKeys.DELETE_DISABLED_HISTORY) ? HistoryMode.DELETED : HistoryMode.DISABLED;
     }
 }

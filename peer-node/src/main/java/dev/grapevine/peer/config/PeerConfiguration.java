@@ -1,24 +1,27 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.OperationsSettings;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.List;
 
 /**
  * A parsed {@code core.yaml}. {@link CoreYaml} creates it, and {@code PeerOptions.of} loads the files that it names.
  *
- * @param settings the settings of gossip and replication
+ * @param keys the values as the file and the environment give them
+ * @param settings the values with which a peer runs, which include its advertised address
  * @param ignoredKeys the keys that are set but have no effect on this peer
  * @param unknownKeys the keys and variables that are set but that Fabric does not know either
  */
 @PublicApi
 public record PeerConfiguration(
         @Internal NodeConfiguration node,
-        PeerSettings settings,
-        @Internal ServiceSettings services,
+        @Internal SettingValues keys,
+        @Internal SettingValues settings,
+        @Internal LaunchSettings launch,
         List<String> ignoredKeys,
         List<String> unknownKeys) {
     @Internal

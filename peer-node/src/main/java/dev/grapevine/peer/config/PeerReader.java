@@ -1,24 +1,33 @@
 package dev.grapevine.peer.config;
 
 import dev.grapevine.node.config.Settings;
+import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.proto.settings.ChaincodeKeys;
 import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.SettingValues;
+import java.time.Duration;
+import java.util.Optional;
 
-/** Applies a reading to a peer's settings. A file is applied to the defaults, and single keys to current settings. */
-public record PeerReader(Settings settings) {
-    public ServiceSettings over(ServiceSettings current) {
+/** Reads all keys of a peer, from a file or after a change, and checks the rules that a key's declaration cannot state. */
+public final class PeerReader {
+    private static final Duration LEAST_START = Duration.ofSeconds(5);
+
+    private PeerReader() {}
+
+    /** Returns the values with which the peer runs. The reading has the errors afterwards. */
+    public static SettingValues read(Settings settings) {
         ArchiveStores.check(settings);
         String database = settings.get(LedgerKeys.STATE_DATABASE);
-        if (settings.changes(LedgerKeys.STATE_DATABASE) && !database.matches("(?i)[\"']?(go)?leveldb[\"']?|couchdb")) {
+        if (!database.matches("(?i)[\"']?(go)?leveldb[\"']?|couchdb")) {
             settings.fault(
                     LedgerKeys.STATE_DATABASE,
                     database,
                     "it must be goleveldb or CouchDB. A Go peer uses goleveldb for such a value");
         }
-        if (settings.changes(ChaincodeKeys.STARTUP_TIMEOUT)
-                && settings.get(ChaincodeKeys.STARTUP_TIMEOUT).compareTo(ChaincodeSettings.LEAST_START) < 0) {
+        if (settings.get(ChaincodeKeys.STARTUP_TIMEOUT).compareTo(LEAST_START) < 0) {
             settings.warn(ChaincodeKeys.STARTUP_TIMEOUT + " must be at least 5s. Using 5s instead");
+            settings.replace(ChaincodeKeys.STARTUP_TIMEOUT, Optional.of(LEAST_START));
         }
-        return new ServiceSettings(settings.over(current.values()), new LaunchReader(settings).over(current.launch()));
+        return ReplicationReader.read(settings);
     }
 }

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.CompletedBackup;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.backup.Restore;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupRequest;
@@ -44,7 +45,7 @@ public final class Backups {
             for (ChannelId channel : stopped.ledgers().joined()) {
                 StoredForks.report(stopped.ledgers(), channel, settings.organisation());
             }
-            PeerBackup backup = settings.services().backups().forPeer(settings.directory(), stopped.ledgers());
+            PeerBackup backup = LedgerSettings.backup(settings.directory(), settings.values(), stopped.ledgers());
             return result(backup, backup.ofStopped(channel(request), progress));
         });
     }

@@ -6,15 +6,16 @@ import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.AddressOverride;
+import dev.grapevine.state.deliver.DeliverConfig;
 import dev.grapevine.state.deliver.SeekRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -87,16 +88,15 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
     private List<Node> nodes(ChannelConfig config) {
         List<ByteString> roots = new ArrayList<>(
                 options.nodeOptions().tls().map(NodeOptions.Tls::roots).orElse(List.of()));
-        DiscoveryConfig discovery = options.settings().discovery();
         List<String> peers = new ArrayList<>(members);
-        peers.addAll(discovery.bootstrap());
+        peers.addAll(options.get(MembershipKeys.BOOTSTRAP));
         config.application().organisations().values().forEach(organisation -> {
             roots.addAll(organisation.msp().tlsAuthorityPems());
             organisation.anchorPeers().forEach(anchor -> peers.add(anchor.toString()));
         });
-        peers.removeAll(List.of(discovery.endpoint(), discovery.externalEndpoint()));
-        List<OrdererEndpoint> orderers =
-                AddressOverride.apply(options.settings().deliver().addressOverrides(), OrdererEndpoint.of(config));
+        peers.removeAll(List.of(options.get(MembershipKeys.ENDPOINT), options.get(MembershipKeys.EXTERNAL_ENDPOINT)));
+        List<OrdererEndpoint> orderers = AddressOverride.apply(
+                new DeliverConfig(options.settings()).addressOverrides(), OrdererEndpoint.of(config));
         return Stream.of(
                         Stream.ofNullable(helpful),
                         peers.stream().map(address -> new Node(address, roots, false)),

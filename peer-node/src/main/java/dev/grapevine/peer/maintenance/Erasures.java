@@ -9,6 +9,7 @@ import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
 import dev.grapevine.ledger.takeover.GoPeerErasure;
 import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -37,8 +38,8 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
     /** Returns the files beside a channel's ledger that its erasures must reach. */
     public static OldCopies oldCopies(PeerOptions options, ChannelId channel, ServedChannels channels) {
         Path data = options.nodeOptions().storage();
-        UnfinishedBackup backup = new UnfinishedBackup(
-                data, new BackupDirectory(options.serviceSettings().backups().rootFor(data)));
+        UnfinishedBackup backup =
+                new UnfinishedBackup(data, new BackupDirectory(LedgerSettings.backups(data, options.settings())));
         Function<ChannelId, Optional<RocksLedger>> open =
                 name -> channels.find(name).map(ServedChannel::ledger);
         GoPeerErasure goPeer = new GoPeerErasure(data, channel, open);

@@ -3,6 +3,7 @@ package dev.grapevine.peer.maintenance;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
@@ -40,9 +41,7 @@ public final class Maintenance implements LedgerOperations.Work {
             Meters meters) {
         channels = running.open();
         pruning = new PeerPruning(channels, options);
-        backup = options.serviceSettings()
-                .backups()
-                .forPeer(options.nodeOptions().storage(), ledgers);
+        backup = LedgerSettings.backup(options.nodeOptions().storage(), options.settings(), ledgers);
         scheduledBackups = new ScheduledBackups(backup, options.get(LedgerKeys.BACKUPS_INTERVAL), meters);
         verification = new PeerVerification(channels, options, meters, Instant::now);
         repair = new PeerRepair(options, ledgers, running, reports, members, verification);

@@ -8,7 +8,6 @@ import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.peer.config.RetentionSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
@@ -18,6 +17,7 @@ import dev.grapevine.proto.admin.PruneResult;
 import dev.grapevine.proto.admin.RebindRequest;
 import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class PeerPruning {
     private static final int SLACK = 10;
 
     private final ServedChannels channels;
-    private final RetentionSettings retention;
+    private final int retainedBlocks;
     private final List<Path> managed;
 
     /** The last failure of each channel, so that it is logged once. */
@@ -49,7 +49,7 @@ public final class PeerPruning {
 
     PeerPruning(ServedChannels channels, PeerOptions options) {
         this.channels = channels;
-        this.retention = options.serviceSettings().retention();
+        this.retainedBlocks = options.get(LedgerKeys.RETENTION_BLOCKS);
         this.managed = List.of(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots());
     }
 
@@ -162,14 +162,14 @@ public final class PeerPruning {
 
     /** Applies the retention to all channels, unless it is off. */
     public void applyRetention() {
-        if (retention.blocks() > 0) {
+        if (retainedBlocks > 0) {
             channels.all().forEach(this::applyRetention);
         }
     }
 
     private void applyRetention(ServedChannel channel) {
-        long below = channel.chain().height() - retention.blocks();
-        if (below - channel.chain().first() <= retention.blocks() / SLACK) {
+        long below = channel.chain().height() - retainedBlocks;
+        if (below - channel.chain().first() <= retainedBlocks / SLACK) {
             return;
         }
         try {

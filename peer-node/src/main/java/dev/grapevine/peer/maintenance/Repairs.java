@@ -12,6 +12,7 @@ import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.ArchiveStores;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -88,7 +89,7 @@ public final class Repairs {
             Progress progress)
             throws IOException {
         Beginning beginning = beginning(options, ledgers, channel, request);
-        Optional<ObjectStore> archive = ArchiveStores.open(options.serviceSettings());
+        Optional<ObjectStore> archive = ArchiveStores.open(options.settings());
         // The pool is not the peer's own, whose threads the other channels need.
         ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
@@ -113,9 +114,7 @@ public final class Repairs {
             case BACKUP ->
                 Beginning.backup(
                         channel,
-                        options.serviceSettings()
-                                .backups()
-                                .forPeer(options.nodeOptions().storage(), ledgers)
+                        LedgerSettings.backup(options.nodeOptions().storage(), options.settings(), ledgers)
                                 .backups(),
                         request.getBackup());
             case BEGINNING_NOT_SET -> Beginning.GENESIS;

@@ -14,14 +14,13 @@ import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
-import dev.grapevine.peer.config.ServiceSettings;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.setup.SetupMarks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.lock.DirectoryOwner;
+import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -47,21 +46,17 @@ public record StoppedLedgers(
             + " its execution or terminate it before retrying: ";
 
     /** A peer's settings without its identity. */
-    public record Settings(Path directory, MspId organisation, PeerSettings peer, ServiceSettings services) {
+    public record Settings(Path directory, MspId organisation, SettingValues values) {
         public static Settings of(PeerOptions options) {
             return new Settings(
                     options.nodeOptions().storage(),
                     options.nodeOptions().identity().mspId(),
-                    options.settings(),
-                    options.serviceSettings());
+                    options.settings());
         }
 
         public static Settings of(PeerConfiguration configuration) {
             return new Settings(
-                    configuration.node().fileSystemPath(),
-                    configuration.node().localMspId(),
-                    configuration.settings(),
-                    configuration.services());
+                    configuration.node().fileSystemPath(), configuration.node().localMspId(), configuration.settings());
         }
 
         /** Whether Grapevine or a Go peer has created its directory of ledgers. */
@@ -98,7 +93,7 @@ public record StoppedLedgers(
     private static <T> T open(Settings settings, boolean changes, String busy, Work<T> work) throws IOException {
         Path directory = settings.directory();
         Path root = LedgerFile.rootIn(directory);
-        Path snapshots = LedgerSettings.snapshots(directory, settings.services());
+        Path snapshots = LedgerSettings.snapshots(directory, settings.values());
         new DirectoryOwner(directory).requireOwnerOrRoot();
         try (FolderLock lock =
                         FolderLock.tryTake(directory, FolderFormat.CURRENT).orElseThrow(() -> new IOException(busy));
@@ -108,8 +103,7 @@ public record StoppedLedgers(
                         : LedgerDirectory.open(root, Meters.NONE)) {
             ValidationSettings repairing = LedgerSettings.validation(
                     settings.organisation(),
-                    settings.peer(),
-                    settings.services(),
+                    settings.values(),
                     SignatureProvider.bouncyCastle(),
                     ForkJoinPool.commonPool());
             ValidationSettings validation = new ValidationSettings(

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.BackupSeed;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
@@ -66,7 +67,7 @@ public record BackupSetup(PeerOptions options) implements NodeRuntime.Preparatio
     private List<BackupSeed> seeds(Path configured, Path data, ConfiguredChannels channels) {
         Map<ChannelId, ByteString> hashes = new TreeMap<>();
         channels.blocks.forEach(genesis -> hashes.put(genesis.channel(), genesis.hash()));
-        Path own = options.serviceSettings().backups().rootFor(data);
+        Path own = LedgerSettings.backups(data, options.settings());
         MspId organisation = options.nodeOptions().identity().mspId();
         return Stream.of(own, configured)
                 .distinct()

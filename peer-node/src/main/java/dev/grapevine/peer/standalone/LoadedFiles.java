@@ -94,13 +94,7 @@ record LoadedFiles(
         if (revoked.isPresent()) {
             return Verdict.rejected(revoked.get());
         }
-        return Verdict.accepted(new PeerOptions(
-                new NodeOptions(
-                        msp, node.identity(), node.provider(), node.tls(), node.listenAddress(), node.storage()),
-                peer.settings(),
-                peer.serviceSettings(),
-                peer.keySource(),
-                peer.setByName()));
+        return Verdict.accepted(peer.withIdentity(msp, node.identity()));
     }
 
     private static List<ByteString> crls(PeerOptions peer) {

@@ -13,6 +13,7 @@ import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.MembershipKeys;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -60,7 +61,10 @@ record Renewal(NodeOptions current, NodeOptions renewed) {
 
     private static Stream<String> advertisedHosts(NodeConfiguration node) {
         DiscoveryConfig gossip = node.settings().discovery();
-        return Stream.of(node.address(), gossip.endpoint(), gossip.externalEndpoint())
+        return Stream.of(
+                        node.address(),
+                        gossip.get(MembershipKeys.ENDPOINT),
+                        gossip.get(MembershipKeys.EXTERNAL_ENDPOINT))
                 .flatMap(address -> Endpoint.parse(address).accepted().stream())
                 .map(Endpoint::host);
     }

@@ -39,7 +39,7 @@ final class PackageCheck {
     private final List<PackageId> forDocker = new ArrayList<>();
 
     PackageCheck(PeerConfiguration configuration, Map<String, String> environment) {
-        this.launch = configuration.services().chaincode().launch();
+        this.launch = configuration.launch();
         this.environment = environment;
     }
 

@@ -10,12 +10,15 @@ import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.proto.settings.LedgerKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +79,8 @@ public final class TakeoverCheck {
 
     /** Runs all checks, which reads every block. */
     public List<Finding> run() {
-        Path snapshots = configuration.services().snapshots().orElse(directory.resolve("snapshots"));
+        Path snapshots =
+                configuration.settings().get(LedgerKeys.SNAPSHOTS_ROOT_DIR).orElse(directory.resolve("snapshots"));
         PackageCheck packages = new PackageCheck(configuration, environment);
         checkConfiguration();
         checkProcess();
@@ -87,7 +91,7 @@ public final class TakeoverCheck {
         findings.addAll(ledgers);
         step("the external builders", packages::builders);
         step("the chaincode packages", () -> packages.packages(directory));
-        if (configuration.services().stateDatabase() == StateDatabase.COUCHDB) {
+        if (LedgerSettings.stateDatabase(configuration.settings()) == StateDatabase.COUCHDB) {
             progress = "listing the indexes in CouchDB";
             findings.addAll(new CouchDbCheck(goPeer.settings()).run(packages.indexes()));
         }
@@ -101,7 +105,7 @@ public final class TakeoverCheck {
         List<Finding> found = new ArrayList<>();
         for (ChannelSurvey survey : peer.channels(this::reportBlock, saved::add)) {
             found.addAll(new ChannelCheck(survey, directory).run());
-            if (configuration.services().stateDatabase() == StateDatabase.COUCHDB
+            if (LedgerSettings.stateDatabase(configuration.settings()) == StateDatabase.COUCHDB
                     && survey.failure().isEmpty()) {
                 progress = "searching channel " + survey.channel() + " for renewed private keys";
                 List<Renewed> keys = RenewedKeys.find(
@@ -137,7 +141,7 @@ public final class TakeoverCheck {
     /** Returns the size of the ledgers that the takeover is going to adopt. */
     private long checkShadow() {
         ShadowDirectory shadow = configuration
-                .services()
+                .settings()
                 .get(LedgerKeys.SHADOW_DIR)
                 .map(ShadowDirectory::new)
                 .orElse(null);
@@ -148,7 +152,7 @@ public final class TakeoverCheck {
             Adoption adoption = new Adoption(
                     shadow,
                     directory,
-                    configuration.services().stateDatabase(),
+                    LedgerSettings.stateDatabase(configuration.settings()),
                     configuration.node().localMspId());
             if (!adoption.isDue()) {
                 return 0;
@@ -179,8 +183,8 @@ public final class TakeoverCheck {
                             + " need it."));
         }
         settings.warnings().forEach(warning -> findings.add(Finding.note(warning, keyOf(warning), "")));
-        if (!configuration.settings().election().orgLeader()
-                && !configuration.settings().deliver().blockGossipEnabled()) {
+        if (!configuration.settings().get(ElectionKeys.ORG_LEADER)
+                && !configuration.settings().get(DeliveryKeys.BLOCK_GOSSIP_ENABLED)) {
             findings.add(Finding.note(
                     "this peer is no static leader, and leaders with its configuration push no blocks to other peers",
                     "peer.deliveryclient.blockGossipEnabled",

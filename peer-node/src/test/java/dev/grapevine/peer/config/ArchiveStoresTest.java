@@ -21,7 +21,7 @@ class ArchiveStoresTest {
                 "CORE_LEDGER_RETENTION_S3_CREDENTIALS", "environment"));
         changes.forEach((name, value) -> variables.put("CORE_LEDGER_RETENTION_" + name, value));
         Settings settings = new Settings(Map.of(), variables, Path.of("core.yaml"));
-        new PeerReader(settings).over(ServiceSettings.defaults());
+        ArchiveStores.check(settings);
         return settings.faults();
     }
 

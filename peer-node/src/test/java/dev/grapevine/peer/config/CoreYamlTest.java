@@ -12,7 +12,17 @@ import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.TlsConfiguration;
+import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.GossipKeys;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.deliver.AddressOverride;
+import dev.grapevine.state.deliver.DeliverConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,15 +64,19 @@ class CoreYamlTest {
         PeerConfiguration configuration = read(SMALLEST);
 
         assertThat(configuration.node().listenAddress()).isEqualTo("0.0.0.0:7051");
-        assertThat(configuration.node().settings().discovery().endpoint()).isEqualTo("peer0.harbour.example:7051");
-        assertThat(configuration.node().settings().discovery().aliveExpirationTimeout())
+        assertThat(configuration.node().settings().discovery().get(MembershipKeys.ENDPOINT))
+                .isEqualTo("peer0.harbour.example:7051");
+        assertThat(configuration.node().settings().discovery().get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT))
                 .isEqualTo(Duration.ofSeconds(25));
-        assertThat(configuration.settings().election().useLeaderElection()).isFalse();
-        assertThat(configuration.settings().gossip().push().peers()).isEqualTo(3);
-        assertThat(configuration.settings().deliver().blockGossipEnabled()).isTrue();
+        assertThat(configuration.settings().get(ElectionKeys.USE_LEADER_ELECTION))
+                .isFalse();
+        assertThat(configuration.settings().get(GossipKeys.PROPAGATE_PEER_NUM)).isEqualTo(3);
+        assertThat(configuration.settings().get(DeliveryKeys.BLOCK_GOSSIP_ENABLED))
+                .isTrue();
         assertThat(configuration.node().mspConfigPath()).isEqualTo(folder.resolve("msp"));
         assertThat(configuration.node().operations().listenAddress()).isEmpty();
-        assertThat(configuration.services().authenticationTimeWindow()).isEqualTo(Duration.ofMinutes(15));
+        assertThat(configuration.settings().get(ServiceKeys.AUTHENTICATION_TIMEWINDOW))
+                .isEqualTo(Duration.ofMinutes(15));
     }
 
     @Test
@@ -70,7 +84,7 @@ class CoreYamlTest {
         environment.put("CORE_PEER_KEEPALIVE_CLIENT_INTERVAL", "30s");
         environment.put("CORE_PEER_KEEPALIVE_MININTERVAL", "25s");
 
-        assertThat(read(SMALLEST).settings().comm().transport().clientKeepAlive())
+        assertThat(read(SMALLEST).settings().get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL))
                 .isEqualTo(Duration.ofSeconds(30));
     }
 
@@ -117,7 +131,8 @@ class CoreYamlTest {
     void pullsNoPrivateDataWhereReconciliationIsOffAndNoThresholdIsGiven() throws Exception {
         environment.put("CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED", "false");
 
-        assertThat(read(SMALLEST).settings().privateData().pullRetryThreshold()).isZero();
+        assertThat(read(SMALLEST).settings().get(PrivateDataKeys.PULL_RETRY_THRESHOLD))
+                .isZero();
     }
 
     @Test
@@ -139,16 +154,22 @@ class CoreYamlTest {
 
         assertThat(configuration.node().address()).isEqualTo("a.example:7051");
         assertThat(configuration.node().fileSystemPath()).isEqualTo(folder.resolve("data"));
-        assertThat(configuration.node().settings().discovery().bootstrap())
+        assertThat(configuration.node().settings().discovery().get(MembershipKeys.BOOTSTRAP))
                 .containsExactly("b.example:7051", "c.example:7051");
-        assertThat(configuration.settings().election().useLeaderElection()).isTrue();
-        assertThat(configuration.settings().election().leaderAliveThreshold()).isEqualTo(Duration.ofMillis(500));
-        assertThat(configuration.settings().gossip().pull().interval()).isEqualTo(Duration.ofSeconds(90));
-        assertThat(configuration.node().settings().discovery().pullInterval()).isEqualTo(Duration.ofSeconds(90));
-        assertThat(configuration.settings().gossip().push().peers()).isEqualTo(5);
-        assertThat(configuration.settings().state().withEnabled(false).batchSize())
+        assertThat(configuration.settings().get(ElectionKeys.USE_LEADER_ELECTION))
+                .isTrue();
+        assertThat(configuration.settings().get(ElectionKeys.LEADER_ALIVE_THRESHOLD))
+                .isEqualTo(Duration.ofMillis(500));
+        assertThat(configuration.settings().get(GossipKeys.PULL_INTERVAL)).isEqualTo(Duration.ofSeconds(90));
+        assertThat(configuration.node().settings().discovery().get(GossipKeys.PULL_INTERVAL))
+                .isEqualTo(Duration.ofSeconds(90));
+        assertThat(configuration.settings().get(GossipKeys.PROPAGATE_PEER_NUM)).isEqualTo(5);
+        assertThat(configuration
+                        .settings()
+                        .with(StateTransferKeys.ENABLED, false)
+                        .get(StateTransferKeys.BATCH_SIZE))
                 .isEqualTo(50);
-        assertThat(configuration.settings().state().enabled()).isTrue();
+        assertThat(configuration.settings().get(StateTransferKeys.ENABLED)).isTrue();
     }
 
     @Test
@@ -161,9 +182,10 @@ class CoreYamlTest {
         PeerConfiguration configuration = read(SMALLEST);
 
         assertThat(configuration.node().address()).isEqualTo("other.example:7051");
-        assertThat(configuration.node().settings().discovery().bootstrap())
+        assertThat(configuration.node().settings().discovery().get(MembershipKeys.BOOTSTRAP))
                 .containsExactly("b.example:7051", "c.example:7051");
-        assertThat(configuration.settings().election().useLeaderElection()).isTrue();
+        assertThat(configuration.settings().get(ElectionKeys.USE_LEADER_ELECTION))
+                .isTrue();
         assertThat(configuration.node().localMspId().name()).isEqualTo("HarbourMSP");
     }
 
@@ -235,14 +257,14 @@ class CoreYamlTest {
                         "peer.gossip.pullInterval",
                         "peer.deliveryclient.policy",
                         "metrics.provider");
-        assertThat(read.settings().comm().transport().maxMessageBytes()).isEqualTo(200 << 20);
-        assertThat(read.settings().discovery().bootstrap()).containsExactly("c.example:7051");
-        assertThat(read.settings().discovery().externalEndpoint()).isEqualTo("public.example:7051");
-        assertThat(read.settings().discovery().pullInterval()).hasSeconds(4);
-        assertThat(read.settings().deliver().comparing()).isTrue();
-        assertThat(read.settings().deliver().addressOverrides()).hasSize(1);
-        assertThat(read.services().chaincode().launch().builders()).hasSize(1);
-        assertThat(read.services().chaincode().queryResults()).isEqualTo(1_000_000_000);
+        assertThat(read.settings().get(ConnectionKeys.MAX_RECV_MSG_SIZE)).isEqualTo(200 << 20);
+        assertThat(read.settings().get(MembershipKeys.BOOTSTRAP)).containsExactly("c.example:7051");
+        assertThat(read.settings().get(MembershipKeys.EXTERNAL_ENDPOINT)).isEqualTo("public.example:7051");
+        assertThat(read.settings().get(GossipKeys.PULL_INTERVAL)).hasSeconds(4);
+        assertThat(new DeliverConfig(read.settings()).comparing()).isTrue();
+        assertThat(new DeliverConfig(read.settings()).addressOverrides()).hasSize(1);
+        assertThat(read.launch().builders()).hasSize(1);
+        assertThat(read.settings().get(LedgerKeys.TOTAL_QUERY_LIMIT)).isEqualTo(1_000_000_000);
         assertThat(read.node().operations().metrics()).isFalse();
     }
 
@@ -255,7 +277,7 @@ class CoreYamlTest {
 
         PeerConfiguration read = read(SMALLEST + "    clientCert: {file: ''}");
 
-        assertThat(read.settings().deliver().addressOverrides()).isEmpty();
+        assertThat(new DeliverConfig(read.settings()).addressOverrides()).isEmpty();
         assertThat(read.node().tls().orElseThrow().clientCertificate()).isEqualTo(folder.resolve("tls/server.crt"));
     }
 
@@ -312,18 +334,17 @@ class CoreYamlTest {
                 .toStringUtf8();
         Files.writeString(folder.resolve("roots.pem"), "# twice\n" + root + root);
 
-        List<AddressOverride> fromFile =
-                read(SMALLEST + """
+        List<AddressOverride> fromFile = new DeliverConfig(read(SMALLEST + """
                       deliveryclient:
                         addressOverrides:
                           - {from: old.example:7050, to: new.example:7050, caCertsFile: roots.pem}
-                    """).settings().deliver().addressOverrides();
+                    """).settings()).addressOverrides();
         environment.put("CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES", "[{from: a.example:1, to: b.example:2}]");
 
         ByteString roots = ByteString.copyFromUtf8("# twice\n" + root + root);
         assertThat(fromFile)
                 .containsExactly(new AddressOverride("old.example:7050", "new.example:7050", List.of(roots)));
-        assertThat(read(SMALLEST).settings().deliver().addressOverrides())
+        assertThat(new DeliverConfig(read(SMALLEST).settings()).addressOverrides())
                 .containsExactly(new AddressOverride("a.example:1", "b.example:2", List.of()));
     }
 

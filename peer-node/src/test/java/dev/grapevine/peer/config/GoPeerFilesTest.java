@@ -10,11 +10,16 @@ import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.ConnectionKeys;
 import dev.grapevine.proto.settings.DockerKeys;
 import dev.grapevine.proto.settings.IdentityKeys;
 import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.settings.PeerKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
+import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.deliver.AddressOverride;
+import dev.grapevine.state.deliver.DeliverConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -146,8 +151,8 @@ class GoPeerFilesTest {
                 "peer.maxRecvMsgSize",
                 "peer.gossip.state.batchSize");
 
-        assertThat(read.settings().comm().transport().maxMessageBytes()).isEqualTo(65_535);
-        assertThat(read.settings().state().batchSize()).isEqualTo(1000);
+        assertThat(read.settings().get(ConnectionKeys.MAX_RECV_MSG_SIZE)).isEqualTo(65_535);
+        assertThat(read.settings().get(StateTransferKeys.BATCH_SIZE)).isEqualTo(1000);
     }
 
     @Test
@@ -156,8 +161,8 @@ class GoPeerFilesTest {
                 "peer: {gossip: {connTimeout: 876000h}, authentication: {timewindow: 876000h}}",
                 "peer.gossip.connTimeout");
 
-        assertThat(read.settings().comm().connTimeout()).hasDays(365);
-        assertThat(read.services().authenticationTimeWindow()).hasHours(876_000);
+        assertThat(read.settings().get(ConnectionKeys.CONN_TIMEOUT)).hasDays(365);
+        assertThat(read.settings().get(ServiceKeys.AUTHENTICATION_TIMEWINDOW)).hasHours(876_000);
     }
 
     @ParameterizedTest
@@ -167,7 +172,7 @@ class GoPeerFilesTest {
                 "peer.gossip: {aliveExpirationTimeout: 25s, aliveTimeInterval: " + interval + "s}",
                 "peer.gossip.aliveExpirationTimeout");
 
-        assertThat(read.settings().discovery().aliveExpirationTimeout()).hasSeconds(5L * interval);
+        assertThat(read.settings().get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT)).hasSeconds(5L * interval);
     }
 
     @ParameterizedTest
@@ -175,7 +180,7 @@ class GoPeerFilesTest {
     void advertisesThePeersAddressForAnUnusableEndpoint(String endpoint) throws Exception {
         PeerConfiguration read = accepted("peer.gossip.endpoint: " + endpoint, "peer.gossip.endpoint");
 
-        assertThat(read.settings().discovery().endpoint()).isEqualTo("peer0:7051");
+        assertThat(read.settings().get(MembershipKeys.ENDPOINT)).isEqualTo("peer0:7051");
     }
 
     @Test
@@ -183,7 +188,7 @@ class GoPeerFilesTest {
         PeerConfiguration read = accepted("peer.gossip.externalEndpoint: ['a:1']", "peer.gossip.externalEndpoint");
         GoPeerSettings protection = read("peer.fileSystemPath: [/data]");
 
-        assertThat(read.settings().discovery().externalEndpoint()).isEmpty();
+        assertThat(read.settings().get(MembershipKeys.EXTERNAL_ENDPOINT)).isEmpty();
         assertThat(protection.configuration().node().fileSystemPath()).hasFileName("production");
         assertThat(protection.settings().faults()).singleElement().asString().contains("not a list");
     }
@@ -207,7 +212,7 @@ class GoPeerFilesTest {
         PeerConfiguration read = accepted(
                 "peer.deliveryclient.addressOverrides: [{from: 'a:1', to: 'b:2', caCertsFile: '" + relative + "'}]");
 
-        assertThat(read.settings().deliver().addressOverrides())
+        assertThat(new DeliverConfig(read.settings()).addressOverrides())
                 .containsExactly(new AddressOverride("a:1", "b:2", List.of(ca)));
     }
 

@@ -6,7 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.YamlTree;
+import dev.grapevine.proto.settings.ChaincodeKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
+import dev.grapevine.state.deliver.DeliverConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,25 +40,26 @@ class GoPeerSettingsTest {
         PeerConfiguration read = CoreYaml.readAsFabric(file(LEAST), Map.of());
 
         assertThat(read.node().tls()).isEmpty();
-        assertThat(read.settings().deliver().pushesToGoPeers()).isTrue();
-        assertThat(read.settings().privateData().purgedKeyAuditLogging())
+        assertThat(new DeliverConfig(read.settings()).pushesToGoPeers()).isTrue();
+        assertThat(read.settings().get(PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING))
                 .as("the log cannot be purged")
                 .isFalse();
-        assertThat(read.settings().privateData().reconciliationEnabled()).isFalse();
-        assertThat(read.services().discoveryEnabled()).isFalse();
-        assertThat(read.services().gateway().concurrency()).isEqualTo(Integer.MAX_VALUE);
-        assertThat(read.services().chaincode().queryResults()).isEqualTo(10_000);
-        assertThat(read.services().chaincode().startTimeout()).isEqualTo(Duration.ofSeconds(5));
-        assertThat(read.services().couchDb().cacheSize()).isZero();
+        assertThat(read.settings().get(PrivateDataKeys.RECONCILIATION_ENABLED)).isFalse();
+        assertThat(read.settings().get(ServiceKeys.DISCOVERY_ENABLED)).isFalse();
+        assertThat(read.settings().get(ServiceKeys.CONCURRENCY_GATEWAY_SERVICE)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(read.settings().get(LedgerKeys.TOTAL_QUERY_LIMIT)).isEqualTo(10_000);
+        assertThat(read.settings().get(ChaincodeKeys.STARTUP_TIMEOUT)).isEqualTo(Duration.ofSeconds(5));
+        assertThat(read.settings().get(LedgerKeys.CACHE_SIZE)).isZero();
     }
 
     @Test
     void grapevinesOwnCommandKeepsItsDefaults() throws Exception {
         PeerConfiguration read = CoreYaml.read(file(LEAST), Map.of("CORE_PEER_TLS_ENABLED", "false"));
 
-        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isFalse();
-        assertThat(read.settings().deliver().pushesToGoPeers()).isFalse();
-        assertThat(read.services().discoveryEnabled()).isTrue();
+        assertThat(read.settings().get(PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING))
+                .isFalse();
+        assertThat(new DeliverConfig(read.settings()).pushesToGoPeers()).isFalse();
+        assertThat(read.settings().get(ServiceKeys.DISCOVERY_ENABLED)).isTrue();
     }
 
     @Test
@@ -61,8 +68,9 @@ class GoPeerSettingsTest {
                 file(LEAST + "ledger: {pvtdatastore: {purgedkeyauditlogging: true}}"),
                 Map.of("CORE_PEER_DISCOVERY_ENABLED", "true"));
 
-        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isTrue();
-        assertThat(read.services().discoveryEnabled()).isTrue();
+        assertThat(read.settings().get(PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING))
+                .isTrue();
+        assertThat(read.settings().get(ServiceKeys.DISCOVERY_ENABLED)).isTrue();
     }
 
     @Test
@@ -78,9 +86,11 @@ class GoPeerSettingsTest {
         Path file = file(LEAST + "ledger: {state: {stateDatabase: CouchDB}}");
         GoPeerSettings misspelt = GoPeerSettings.read(file, Map.of("CORE_LEDGER_STATE_STATEDATABASE", "couchdb"));
 
-        assertThat(misspelt.configuration().services().stateDatabase()).isEqualTo(StateDatabase.LEVELDB);
+        assertThat(LedgerSettings.stateDatabase(misspelt.configuration().settings()))
+                .isEqualTo(StateDatabase.LEVELDB);
         assertThat(misspelt.settings().warnings()).singleElement().asString().contains("selects LevelDB");
-        assertThat(CoreYaml.readAsFabric(file, Map.of()).services().stateDatabase())
+        assertThat(LedgerSettings.stateDatabase(
+                        CoreYaml.readAsFabric(file, Map.of()).settings()))
                 .isEqualTo(StateDatabase.COUCHDB);
     }
 
@@ -105,7 +115,7 @@ class GoPeerSettingsTest {
         PeerConfiguration read = CoreYaml.readAsFabric(file(LEAST), Map.of(variable, value));
 
         assertThat(read.node().tls()).isEmpty();
-        assertThat(read.services().stateDatabase()).isEqualTo(StateDatabase.LEVELDB);
+        assertThat(LedgerSettings.stateDatabase(read.settings())).isEqualTo(StateDatabase.LEVELDB);
     }
 
     @Test
@@ -114,8 +124,7 @@ class GoPeerSettingsTest {
         PeerConfiguration read =
                 CoreYaml.readAsFabric(file(LEAST), Map.of("CORE_CHAINCODE_EXTERNALBUILDERS", builders));
 
-        assertThat(read.services().chaincode().launch().builders().get(0).propagateEnvironment())
-                .containsExactly("GOPROXY");
+        assertThat(read.launch().builders().get(0).propagateEnvironment()).containsExactly("GOPROXY");
     }
 
     @Test
@@ -145,7 +154,7 @@ class GoPeerSettingsTest {
         PeerConfiguration read = CoreYaml.readAsFabric(file, variables);
 
         assertThat(read.unknownKeys()).isEmpty();
-        assertThat(read.settings().election().orgLeader()).isTrue();
+        assertThat(read.settings().get(ElectionKeys.ORG_LEADER)).isTrue();
         assertThat(GoPeerSettings.read(file, variables).plugins()).isEmpty();
         assertThat(Files.readAllLines(file)).as("scripts edit this line").containsOnlyOnce("  externalBuilders:");
     }

@@ -8,17 +8,21 @@ import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.docker.DockerSettings;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
 import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.settings.ChaincodeKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.IdentityKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.settings.OperationsKeys;
 import dev.grapevine.proto.settings.PeerKeys;
+import dev.grapevine.state.deliver.AddressOverride;
+import dev.grapevine.state.deliver.DeliverConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +62,7 @@ class KeysByNameTest {
     }
 
     private static DockerSettings docker(PeerOptions options) {
-        return (DockerSettings) options.serviceSettings().launch().others().get(0);
+        return (DockerSettings) options.launch().others().get(0);
     }
 
     @Test
@@ -81,10 +85,10 @@ class KeysByNameTest {
 
                     assertThat(changed.get(key))
                             .isNotEqualTo(loaded.get(key))
-                            .isEqualTo(expected.services().get(key));
-                    assertThat(changed.settings()).isEqualTo(expected.settings());
-                    assertThat(changed.serviceSettings().launch())
-                            .isEqualTo(expected.services().launch());
+                            .isEqualTo(expected.settings().get(key));
+                    assertThat(changed.settings())
+                            .isEqualTo(PeerOptions.of(expected).settings());
+                    assertThat(changed.launch()).isEqualTo(expected.launch());
                 });
     }
 
@@ -145,7 +149,21 @@ class KeysByNameTest {
         KeySource keys = new KeySource.KeyFiles(Optional.of(file(0, "msp/keystore")));
         PeerOptions options = PeerOptions.embedded(file(0, "msp"), org.mspId(), "peer0:7051", file(0, "data"), keys);
 
-        assertThat(options.with("peer.BCCSP.Default", "SW").keySource()).isEqualTo(keys);
+        assertThat(options.with("peer.BCCSP.Default", "SW").get(IdentityKeys.KEY_STORE))
+                .contains(file(0, "msp/keystore"));
+    }
+
+    @Test
+    void returnsTheValuesThatThePeerRunsWith() {
+        LaunchSettings usual = LaunchSettings.servicesOnly();
+        LaunchSettings patient = new LaunchSettings(Duration.ofHours(1), usual.server(), List.of(), List.of());
+        PeerOptions options = embedded.withLaunch(patient).with("peer.address", "peer1:8051");
+
+        assertThat(List.of(
+                        options.get(ElectionKeys.USE_LEADER_ELECTION),
+                        options.get(MembershipKeys.ENDPOINT),
+                        options.get(ChaincodeKeys.INSTALL_TIMEOUT)))
+                .isEqualTo(List.of(true, "peer1:8051", Duration.ofHours(1)));
     }
 
     @Test
@@ -153,8 +171,8 @@ class KeysByNameTest {
         PeerOptions leader =
                 embedded.with(Map.of("peer.gossip.orgLeader", true, "PEER.gossip.useleaderelection", false));
 
-        assertThat(leader.settings().election())
-                .isEqualTo(ElectionConfig.defaults().leading());
+        assertThat(leader.get(ElectionKeys.ORG_LEADER)).isTrue();
+        assertThat(leader.get(ElectionKeys.USE_LEADER_ELECTION)).isFalse();
     }
 
     private static List<PeerOptions> inBothOrders(Map<String, ?> keys, UnaryOperator<PeerOptions> change) {
@@ -162,17 +180,55 @@ class KeysByNameTest {
     }
 
     @Test
-    void composesWithSettings() {
-        Map<String, ?> keys = Map.of("peer.gossip.aliveTimeInterval", Duration.ofSeconds(30));
-        UnaryOperator<PeerSettings> change =
-                all -> all.withDiscovery(all.discovery().withBootstrap("peer1:7051"));
+    void derivesDefaultsFromLaterChanges() {
+        PeerOptions options = embedded.with("peer.gossip.bootstrap", "peer1:7051")
+                .with("peer.gossip.aliveTimeInterval", Duration.ofSeconds(30));
 
-        assertThat(inBothOrders(keys, options -> options.withSettings(change)))
-                .map(PeerOptions::settings)
-                .allSatisfy(settings -> {
-                    assertThat(settings.discovery().bootstrap()).containsExactly("peer1:7051");
-                    assertThat(settings.discovery().aliveExpirationTimeout()).hasSeconds(150);
-                    assertThat(settings.election().useLeaderElection()).isTrue();
+        assertThat(options.get(MembershipKeys.BOOTSTRAP)).containsExactly("peer1:7051");
+        assertThat(options.get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT)).hasSeconds(150);
+        assertThat(options.get(ElectionKeys.USE_LEADER_ELECTION)).isTrue();
+    }
+
+    @Test
+    void changesAFileWhoseInvalidValuesWereTolerated() throws Exception {
+        Map<String, String> variables = Map.of(
+                "CORE_PEER_GOSSIP_BOOTSTRAP",
+                "a b:7051",
+                "CORE_PEER_GOSSIP_ENDPOINT",
+                ":7051",
+                "CORE_PEER_GOSSIP_EXTERNALENDPOINT",
+                "gate",
+                "CORE_PEER_GOSSIP_ALIVEEXPIRATIONTIMEOUT",
+                "1s",
+                "CORE_CHAINCODE_STARTUPTIMEOUT",
+                "1s",
+                "CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES",
+                "[{from: 'a:1', to: 'b:1', caCertsFile: tls/ca.crt}, {from: 'a:1', to: 'c:1'}, {from: a}]");
+        PeerConfiguration file = CoreYaml.read(coreYaml, variables);
+
+        PeerOptions options = PeerOptions.of(file).with("ledger.retention.blocks", 100);
+
+        assertThat(options.get(MembershipKeys.BOOTSTRAP)).containsExactly("b:7051");
+        assertThat(options.get(MembershipKeys.ENDPOINT)).isEqualTo("peer0:7051");
+        assertThat(options.get(MembershipKeys.EXTERNAL_ENDPOINT)).isEqualTo("gate:7051");
+        assertThat(options.get(MembershipKeys.ALIVE_EXPIRATION_TIMEOUT)).hasSeconds(25);
+        assertThat(options.get(ChaincodeKeys.STARTUP_TIMEOUT)).hasSeconds(5);
+        assertThat(new DeliverConfig(options.settings()).addressOverrides())
+                .map(AddressOverride::to)
+                .containsExactly("b:1", "c:1");
+    }
+
+    @Test
+    void withLaunchReplacesTheLaunchersOfAFileButNotAKeyThatIsSetByName() throws Exception {
+        PeerOptions loaded = PeerOptions.read(coreYaml);
+        LaunchSettings services = LaunchSettings.servicesOnly();
+        LaunchSettings own = new LaunchSettings(Duration.ZERO, services.server(), List.of(), List.of(docker(loaded)));
+
+        assertThat(loaded.withLaunch(services).launch()).isEqualTo(services);
+        assertThat(inBothOrders(Map.of("chaincode.pull", true), options -> options.withLaunch(own)))
+                .allSatisfy(options -> {
+                    assertThat(docker(options).endpoint()).isEqualTo("unix:///absent.sock");
+                    assertThat(docker(options).images().pull()).isTrue();
                 });
     }
 
@@ -205,7 +261,7 @@ class KeysByNameTest {
                 List.of());
 
         assertThat(inBothOrders(keys, options -> options.withLaunch(own)))
-                .allSatisfy(options -> assertThat(options.serviceSettings().launch())
+                .allSatisfy(options -> assertThat(options.launch())
                         .isEqualTo(new LaunchSettings(
                                 Duration.ofSeconds(7), own.server(), own.builders(), List.of(docker(options)))));
     }
@@ -215,13 +271,12 @@ class KeysByNameTest {
         PeerOptions options = embedded.with("chaincode.pull", true)
                 .with("chaincode.externalBuilders", List.of(Map.of("name", "own", "path", Path.of("own"))))
                 .with("vm.endpoint", "unix:///absent.sock");
-        LaunchSettings launch = options.serviceSettings().launch();
+        LaunchSettings launch = options.launch();
 
         assertThat(docker(options).images().pull()).isTrue();
         assertThat(launch.builders()).map(ExternalBuilder::name).containsExactly("own");
         assertThat(launch.server().peerHost()).isEqualTo("peer0");
-        assertThat(options.with("vm.endpoint", "").serviceSettings().launch().others())
-                .isEmpty();
+        assertThat(options.with("vm.endpoint", "").launch().others()).isEmpty();
     }
 
     @Test
@@ -250,7 +305,7 @@ class KeysByNameTest {
                 .isNotEqualTo(embedded.nodeOptions().identity().pkiId());
         assertThat(node.listenAddress()).isEqualTo("0.0.0.0:8051");
         assertThat(node.storage()).isEqualTo(Path.of("data").toAbsolutePath());
-        assertThat(options.settings().discovery().endpoint()).isEqualTo("peer1:8051");
+        assertThat(options.get(MembershipKeys.ENDPOINT)).isEqualTo("peer1:8051");
     }
 
     @Test

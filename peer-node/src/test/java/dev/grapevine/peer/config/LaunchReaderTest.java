@@ -7,8 +7,10 @@ import dev.grapevine.chaincode.builder.ExternalBuilder;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.docker.DockerSettings;
+import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.Settings;
+import dev.grapevine.peer.PeerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,14 +45,17 @@ class LaunchReaderTest {
 
     private LaunchSettings read(Map<String, String> environment) throws IOException, ConfigurationException {
         Settings settings = Settings.read(Files.writeString(directory.resolve("core.yaml"), FILE), environment);
-        LaunchSettings launch = new LaunchReader(settings).over(LaunchSettings.servicesOnly());
+        LaunchSettings launch = LaunchReader.read(settings);
         settings.requireNoFaults();
         return launch;
     }
 
     @Test
-    void anEmbeddedPeerLaunchesNothing() {
-        LaunchSettings embedded = ServiceSettings.defaults().chaincode().launch();
+    void anEmbeddedPeerLaunchesNothing() throws Exception {
+        TestOrganisation org = TestOrganisation.peers("Org1", 1, directory);
+        Path msp = org.folder(org.material().nodes().get(0)).resolve("msp");
+        LaunchSettings embedded =
+                PeerOptions.embedded(msp, org.mspId(), "peer0:7051", directory).launch();
 
         assertThat(embedded.builders()).isEmpty();
         assertThat(embedded.others()).isEmpty();

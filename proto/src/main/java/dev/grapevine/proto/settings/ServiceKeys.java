@@ -65,7 +65,6 @@ public final class ServiceKeys {
         SECTION.ignored("peer.discovery.authCacheMaxSize", "Authorisation is not cached.");
         SECTION.ignored("peer.discovery.authCachePurgeRetentionRatio", "Authorisation is not cached.");
         SECTION.ignored("peer.handlers.*", "Plugins are not supported.");
-        SECTION.ignored("peer.renewal.remember", "The peer always remembers revocations and its TLS host names.");
     }
 
     public static final Key<List<Path>> SETUP_CHANNELS = SECTION.paths("peer.setup.channels")

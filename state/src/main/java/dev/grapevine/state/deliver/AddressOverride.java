@@ -1,8 +1,6 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.api.Internal;
-import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.state.OrdererEndpoint;
 import java.util.List;
 
@@ -13,15 +11,12 @@ import java.util.List;
  * @param to the {@code host:port} to dial instead
  * @param tlsRoots the PEM certificates of the CAs to trust there
  */
-@PublicApi
 public record AddressOverride(String from, String to, List<ByteString> tlsRoots) {
-    @Internal
     public AddressOverride {
         tlsRoots = List.copyOf(tlsRoots);
     }
 
     /** The endpoints as they are to be dialled. Of several overrides of one address, the last applies, as in Fabric. */
-    @Internal
     public static List<OrdererEndpoint> apply(List<AddressOverride> overrides, List<OrdererEndpoint> endpoints) {
         if (overrides.isEmpty()) {
             return endpoints;

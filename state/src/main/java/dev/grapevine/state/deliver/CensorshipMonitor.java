@@ -1,5 +1,6 @@
 package dev.grapevine.state.deliver;
 
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
@@ -41,8 +42,8 @@ final class CensorshipMonitor {
     /** @param onLate told that the stream is late, which is judged no further then */
     CensorshipMonitor(Scheduler scheduler, DeliverConfig config, DeliverMetrics metrics, Runnable onLate) {
         this.scheduler = scheduler;
-        this.usual = config.connTimeout();
-        this.longest = config.blockCensorshipTimeout();
+        this.usual = config.get(DeliveryKeys.CONN_TIMEOUT);
+        this.longest = config.get(DeliveryKeys.BLOCK_CENSORSHIP_TIMEOUT_KEY);
         this.metrics = metrics;
         this.onLate = onLate;
         this.alarm = new Alarm(scheduler);

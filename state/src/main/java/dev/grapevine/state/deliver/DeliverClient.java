@@ -3,6 +3,7 @@ package dev.grapevine.state.deliver;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import dev.grapevine.state.OrdererEndpoint;
@@ -84,7 +85,8 @@ public final class DeliverClient {
         this.schedule = new DialSchedule(config);
         this.censorship = new CensorshipMonitor(context.scheduler(), config, metrics, this::onLate);
         this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
-        this.reach = new OrdererReach(context, config.connTimeout(), () -> SeekRequest.headers(channel, sink.height()));
+        this.reach = new OrdererReach(
+                context, config.get(DeliveryKeys.CONN_TIMEOUT), () -> SeekRequest.headers(channel, sink.height()));
         this.check = new SourceCheck(channel, config, context.scheduler(), witnesses, censorship);
         this.move = new OrdererMove(channel, context, choice, this::moveTo);
         this.next = new Alarm(context.scheduler());

@@ -1,5 +1,6 @@
 package dev.grapevine.state.deliver;
 
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.Collections;
@@ -41,7 +42,11 @@ final class DialSchedule {
 
     DialSchedule(DeliverConfig config) {
         this.config = config;
-        this.backoff = new Backoff(config.minimalReconnectInterval(), config.reconnectBackoffThreshold(), GROWTH, 1);
+        this.backoff = new Backoff(
+                config.get(DeliveryKeys.MINIMAL_RECONNECT_INTERVAL),
+                config.get(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD),
+                GROWTH,
+                1);
     }
 
     /** Notes whether the organisation depends on the client, and returns whether that is a change. */
@@ -66,7 +71,8 @@ final class DialSchedule {
 
     /** Whether another channel's failed dial counts as the present attempt. The next wait must be long enough to be shortened by its age. */
     boolean isReplacedBy(FailedDials.Failed dial, int orderers) {
-        Duration slack = ROUND.dividedBy(Math.max(3, orderers)).minus(config.minimalReconnectInterval());
+        Duration slack =
+                ROUND.dividedBy(Math.max(3, orderers)).minus(config.get(DeliveryKeys.MINIMAL_RECONNECT_INTERVAL));
         return dial.at() - informedAt > 0 && ageOf(dial).compareTo(slack) < 0;
     }
 
@@ -111,7 +117,8 @@ final class DialSchedule {
 
     /** Whether the failures have lasted longer than the total threshold. If so, the time counts anew. */
     private boolean isExhausted(long now) {
-        if (Duration.ofNanos(now - failingSince).compareTo(config.reconnectTotalTimeThreshold()) <= 0) {
+        if (Duration.ofNanos(now - failingSince).compareTo(config.get(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD))
+                <= 0) {
             return false;
         }
         failingSince = now;

@@ -1,6 +1,7 @@
 package dev.grapevine.state.deliver;
 
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
@@ -73,7 +74,8 @@ public final class SourceCheck {
 
     void chooseWitnesses(OrderingNodes nodes, OrdererEndpoint source) {
         // Raft orderers may send whole blocks for headers, which would slow down a large block that is on its way.
-        boolean all = awaited.isOverdueFor(nodes.liars() > 0 ? Duration.ZERO : config.blockCensorshipTimeout());
+        boolean all = awaited.isOverdueFor(
+                nodes.liars() > 0 ? Duration.ZERO : config.get(DeliveryKeys.BLOCK_CENSORSHIP_TIMEOUT_KEY));
         witnesses.choose(nodes.without(source), witnessCount(nodes), all);
     }
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Status;
@@ -92,11 +92,9 @@ class DeliverClientTest extends DeliverFixture {
 
     @Test
     void waitsLongerAfterEachFailureButNeverLongerThanTheCap() {
-        DeliverConfig config = Changed.with(
-                Changed.with(
-                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofHours(1)),
-                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
-                Duration.ofSeconds(2));
+        DeliverConfig config = new DeliverConfig(SettingValues.DEFAULTS
+                .with(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofHours(1))
+                .with(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD, Duration.ofSeconds(2)));
         everyOrderer(closing("connection refused"));
 
         client(config).start();
@@ -153,11 +151,9 @@ class DeliverClientTest extends DeliverFixture {
 
     @Test
     void reportsEachTimeTheTotalThresholdIsSpentWaitingAndGoesOn() {
-        DeliverConfig config = Changed.with(
-                Changed.with(
-                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofMinutes(10)),
-                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
-                Duration.ofMinutes(1));
+        DeliverConfig config = new DeliverConfig(SettingValues.DEFAULTS
+                .with(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofMinutes(10))
+                .with(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD, Duration.ofMinutes(1)));
         DeliverClient impatient = client(config);
         everyOrderer(closing("connection refused"));
 
@@ -232,11 +228,9 @@ class DeliverClientTest extends DeliverFixture {
 
     @Test
     void shortTroublesBetweenBlocksDoNotAddUpToTheThreshold() {
-        DeliverConfig config = Changed.with(
-                Changed.with(
-                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(1)),
-                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
-                Duration.ofMillis(200));
+        DeliverConfig config = new DeliverConfig(SettingValues.DEFAULTS
+                .with(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(1))
+                .with(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD, Duration.ofMillis(200)));
         DeliverClient impatient = client(config);
         everyOrderer(stream -> {
             if (orderers.streams.size() % 4 == 0) {
@@ -254,11 +248,9 @@ class DeliverClientTest extends DeliverFixture {
 
     @Test
     void mayBeStoppedByWhoIsToldThatTheServiceIsUnreachable() {
-        DeliverConfig config = Changed.with(
-                Changed.with(
-                        DeliverConfig.defaults(), DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(5)),
-                DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD,
-                Duration.ofSeconds(1));
+        DeliverConfig config = new DeliverConfig(SettingValues.DEFAULTS
+                .with(DeliveryKeys.RECONNECT_TOTAL_TIME_THRESHOLD, Duration.ofSeconds(5))
+                .with(DeliveryKeys.RECONNECT_BACKOFF_THRESHOLD, Duration.ofSeconds(1)));
         DeliverContext context = new DeliverContext(
                 node,
                 node,

@@ -4,7 +4,8 @@ import static dev.grapevine.state.deliver.ScriptedOrderers.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +85,8 @@ class DeliverEndpointsTest extends DeliverFixture {
                 new AddressOverride("orderer.example.com:7050", elsewhere.address(), elsewhere.tlsRoots());
         AddressOverride earlier = new AddressOverride(override.from(), "127.0.0.1:8050", List.of());
 
-        client(Changed.with(DeliverConfig.defaults(), "addressOverrides", List.of(earlier, override)))
+        client(new DeliverConfig(
+                        SettingValues.DEFAULTS.with(DeliveryKeys.ADDRESS_OVERRIDES, List.of(earlier, override))))
                 .start();
         runFor(1);
 

@@ -12,12 +12,12 @@ import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.ConfigurationGate;
 import dev.grapevine.state.InMemoryLedger;
 import dev.grapevine.state.OrdererEndpoint;
-import dev.grapevine.state.StateConfig;
 import dev.grapevine.state.StateContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ class DeliverFixture {
                     waiting,
                     metrics,
                     new RejectionLog(node, metrics)),
-            StateConfig.defaults(),
+            SettingValues.DEFAULTS,
             new InMemoryLedger(node, Duration.ZERO, chain.get(0)),
             new ConfigurationGate() {
                 @Override
@@ -69,7 +69,7 @@ class DeliverFixture {
     int liars;
     boolean maintenance;
     List<OrdererEndpoint> endpoints = endpoints("a:1", "b:2", "c:3");
-    final DeliverClient client = client(DeliverConfig.defaults());
+    final DeliverClient client = client(new DeliverConfig(SettingValues.DEFAULTS));
 
     DeliverClient client(DeliverConfig config) {
         DeliverContext context = new DeliverContext(

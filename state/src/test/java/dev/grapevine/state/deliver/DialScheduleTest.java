@@ -3,6 +3,7 @@ package dev.grapevine.state.deliver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ class DialScheduleTest {
     /** Draws the longest wait that the jitter allows. */
     private static final RandomGenerator LONGEST = () -> -1L;
 
-    private final DialSchedule schedule = new DialSchedule(DeliverConfig.defaults());
+    private final DialSchedule schedule = new DialSchedule(new DeliverConfig(SettingValues.DEFAULTS));
 
     private static long nanos(long millis) {
         return Duration.ofMillis(millis).toNanos();

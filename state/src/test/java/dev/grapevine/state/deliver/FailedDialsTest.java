@@ -3,6 +3,7 @@ package dev.grapevine.state.deliver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;
@@ -127,7 +128,12 @@ class FailedDialsTest extends DeliverFixture {
     private List<DeliverClient> start(int channels, List<OrdererEndpoint> named) {
         List<DeliverClient> clients = IntStream.range(0, channels)
                 .mapToObj(i -> new DeliverClient(
-                        CHANNEL, DeliverConfig.defaults(), shared, () -> new OrderingNodes(named, 0), sink, () -> {}))
+                        CHANNEL,
+                        new DeliverConfig(SettingValues.DEFAULTS),
+                        shared,
+                        () -> new OrderingNodes(named, 0),
+                        sink,
+                        () -> {}))
                 .toList();
         clients.forEach(one -> one.setUrgent(true));
         clients.forEach(DeliverClient::start);

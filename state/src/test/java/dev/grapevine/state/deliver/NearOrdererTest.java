@@ -4,6 +4,7 @@ import static dev.grapevine.state.deliver.ScriptedOrderers.closing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ class NearOrdererTest extends DeliverFixture {
                 new RejectionLog(node, metrics));
         List<DeliverClient> clients = Stream.generate(() -> new DeliverClient(
                         CHANNEL,
-                        DeliverConfig.defaults(),
+                        new DeliverConfig(SettingValues.DEFAULTS),
                         context,
                         () -> new OrderingNodes(endpoints, liars),
                         sink,

@@ -7,8 +7,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -242,7 +242,7 @@ class WithholdingTest extends DeliverFixture {
 
     @Test
     void readsNoHeadersIfThePolicyIsSimple() {
-        DeliverClient simple = client(Changed.with(DeliverConfig.defaults(), DeliveryKeys.POLICY, "simple"));
+        DeliverClient simple = client(new DeliverConfig(SettingValues.DEFAULTS.with(DeliveryKeys.POLICY, "simple")));
         simple.start();
         runFor(1);
 

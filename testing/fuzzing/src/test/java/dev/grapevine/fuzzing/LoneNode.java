@@ -9,9 +9,9 @@ import dev.grapevine.data.Scope;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.node.MemberPorts;
+import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MemoryBudget;
@@ -19,6 +19,8 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.proto.time.Workers;
 import dev.grapevine.state.InMemoryLedger;
@@ -51,7 +53,7 @@ final class LoneNode {
         Gullible trust = new Gullible();
         ByteString genesis = GossipSeeds.CHAIN.get(0);
         InMemoryLedger ledger = new InMemoryLedger(loop, Duration.ZERO, genesis);
-        PeerSettings settings = PeerSettings.replicating("node.org1:7051");
+        SettingValues settings = ReplicationReader.REPLICATING.with(MembershipKeys.ENDPOINT, "node.org1:7051");
         loop.execute(() -> {
             PeerNode node = new PeerNode(ports(trust, snapshots), settings);
             node.shareData(new NoDisk());

@@ -26,6 +26,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.ElectionKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,8 +189,7 @@ class InitCommandTest {
 
         assertThat(CoreYaml.read(folder().resolve("core.yaml"), Map.of())
                         .settings()
-                        .election()
-                        .useLeaderElection())
+                        .get(ElectionKeys.USE_LEADER_ELECTION))
                 .isTrue();
         eventually(() -> assertThat(CommandRun.of(
                                 "peers",

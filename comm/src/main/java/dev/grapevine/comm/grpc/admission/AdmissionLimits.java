@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc.admission;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.proto.settings.ConnectionKeys;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
@@ -35,7 +35,7 @@ public record AdmissionLimits(
      * for an introduction, 30 s for a request, idle for a minute.
      */
     public static AdmissionLimits ofProcess() {
-        return ofProcess(TransportConfig.DEFAULT_INCOMPLETE_REQUEST_BYTES);
+        return ofProcess(ConnectionKeys.INCOMPLETE_REQUEST_BYTES.defaultValue());
     }
 
     /** Returns the same limits with another size for incomplete requests, which still get no more than their account. */

@@ -5,16 +5,16 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_COMM_MESSAGES_SEN
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.discovery.DiscoveryConfig;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
 import java.io.Closeable;
@@ -106,18 +106,14 @@ final class BenchNetwork implements AutoCloseable {
         PeerOptions options = PeerOptions.embedded(
                         material.peer(number).msp(), material.peer(number).mspId(), endpoint, storage)
                 .withTls(material.peer(number).tls())
-                .withSettings(defaults -> adjusted(defaults, endpoint));
+                .with(ExtensionKeys.EXTENSIONS.name(), settings.extensions())
+                .with(MembershipKeys.BOOTSTRAP.name(), bootstrap)
+                .with(ElectionKeys.USE_LEADER_ELECTION.name(), electing);
         NodeResources threads = resources.get(resources.size() - 1);
         BenchPeer peer =
                 new BenchPeer(options, threads, meters, genesis, loop -> ledger(number, loop, threads.workers()));
         peers.add(peer);
         return peer;
-    }
-
-    private PeerSettings adjusted(PeerSettings defaults, String endpoint) {
-        PeerSettings adjusted = defaults.withExtensions(settings.extensions())
-                .withDiscovery(DiscoveryConfig.defaults(endpoint).withBootstrap(bootstrap));
-        return electing ? adjusted : adjusted.withElection(ElectionConfig.defaults());
     }
 
     private Ledger ledger(int peer, Scheduler loop, Executor workers) throws IOException {

@@ -79,7 +79,7 @@ final class BenchPeer {
                 options.nodeOptions().msp(), options.nodeOptions().provider());
         NodeOptions.Tls tls = options.nodeOptions().tls().orElseThrow();
         GrpcTransport transport = GrpcTransport.secured(
-                options.settings().comm(),
+                options.settings(),
                 new TlsSettings(tls.server(), tls.client(), true, tls.trust(List.of())),
                 resources.netty(),
                 loop);

@@ -1,14 +1,15 @@
 package dev.grapevine.simulation.run;
 
-import dev.grapevine.election.ElectionConfig;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Machine;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.scenario.PeerMix;
-import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,22 +76,16 @@ final class Population {
     }
 
     /** A Byzantine peer does not stand for leader: that a leader can withhold is for the ordering service to cure. */
-    private UnaryOperator<PeerSettings> adjust(int index) {
+    private UnaryOperator<SettingValues> adjust(int index) {
         boolean elects = !isByzantine(index);
         boolean extended = !fabric.contains(index);
-        return settings -> (elects ? settings : settings.withElection(ElectionConfig.defaults()))
-                .withDiscovery(
-                        isExternal(index)
-                                ? settings.discovery()
-                                : settings.discovery().withExternalEndpoint(""))
-                .withDeliver(pushingToAll(settings.deliver()))
-                .withExtensions(extended);
-    }
-
-    /** The peers of both kinds share one leader. */
-    private static DeliverConfig pushingToAll(DeliverConfig deliver) {
-        return new DeliverConfig(
-                deliver.values().with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, true), deliver.addressOverrides());
+        return settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, elects)
+                .with(
+                        MembershipKeys.EXTERNAL_ENDPOINT,
+                        isExternal(index) ? settings.get(MembershipKeys.EXTERNAL_ENDPOINT) : "")
+                // The peers of both kinds share one leader.
+                .with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, true)
+                .with(ExtensionKeys.EXTENSIONS, extended);
     }
 
     private boolean isExternal(int index) {

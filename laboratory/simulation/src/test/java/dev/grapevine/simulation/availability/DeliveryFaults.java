@@ -4,13 +4,15 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.Sites;
 import dev.grapevine.state.OrdererEndpoint;
-import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,7 +80,8 @@ final class DeliveryFaults {
         boolean hasFarSite = layout.nextBoolean();
         for (int number = 0; number < count; number++) {
             ElectionConfig role = role(number == staticLeader);
-            SimulatedPeer peer = network.addPeer(ORG1, number, settings -> settings.withElection(role));
+            SimulatedPeer peer =
+                    network.addPeer(ORG1, number, settings -> settings.withAll(ElectionKeys.SECTION.keys(), role));
             if (mixed && number != certainlyGrapevine && random.nextBoolean()) {
                 note("Go peer", ModelledGoPeer.of(peer).address());
             } else {
@@ -113,11 +116,19 @@ final class DeliveryFaults {
     }
 
     private ElectionConfig role(boolean isChosen) {
-        ElectionConfig follower = ElectionConfig.defaults();
+        ElectionConfig follower = new ElectionConfig(SettingValues.DEFAULTS);
         return switch (leaders) {
-            case ELECTED -> follower.electing();
-            case ALL_STATIC -> follower.leading();
-            case ONE_STATIC -> isChosen ? follower.leading() : follower;
+            case ELECTED -> new ElectionConfig(follower.values().with(ElectionKeys.USE_LEADER_ELECTION, true));
+            case ALL_STATIC ->
+                new ElectionConfig(follower.values()
+                        .with(ElectionKeys.USE_LEADER_ELECTION, false)
+                        .with(ElectionKeys.ORG_LEADER, true));
+            case ONE_STATIC ->
+                isChosen
+                        ? new ElectionConfig(follower.values()
+                                .with(ElectionKeys.USE_LEADER_ELECTION, false)
+                                .with(ElectionKeys.ORG_LEADER, true))
+                        : follower;
         };
     }
 
@@ -219,7 +230,7 @@ final class DeliveryFaults {
         network.ordering().drop(note("silent routes", SimulatedNetwork.addresses(silent)));
         if (!silent.isEmpty()) {
             // A stream that has fallen silent is a fault until it has timed out.
-            network.run(DeliverConfig.defaults().connTimeout().multipliedBy(2));
+            network.run(DeliveryKeys.CONN_TIMEOUT.defaultValue().multipliedBy(2));
         }
     }
 

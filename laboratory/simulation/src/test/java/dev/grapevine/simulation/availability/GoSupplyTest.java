@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.peer.health.ReplicationFindings;
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.Provokes;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;
@@ -28,17 +27,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GoSupplyTest extends OneOrganisation {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private static PeerSettings detecting(boolean enabled, PeerSettings settings) {
-        return settings.withDeliver(Changed.with(settings.deliver(), DeliveryKeys.DETECT_STATIC_FOLLOWERS, enabled));
+    private static SettingValues detecting(boolean enabled, SettingValues settings) {
+        return settings.with(DeliveryKeys.DETECT_STATIC_FOLLOWERS, enabled);
     }
 
     /** The sample configuration of Fabric v3. */
-    private static PeerSettings sample(PeerSettings settings) {
-        return leading(settings)
-                .withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, false));
+    private static SettingValues sample(SettingValues settings) {
+        return leading(settings).with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, false);
     }
 
-    private SimulatedPeer startGo(UnaryOperator<PeerSettings> settings) {
+    private SimulatedPeer startGo(UnaryOperator<SettingValues> settings) {
         return start(ModelledGoPeer.withoutStateTransfer(add(settings)));
     }
 
@@ -180,7 +178,7 @@ class GoSupplyTest extends OneOrganisation {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void eitherKeySuppliesStaticFollowersThroughAnOutageAndAChangeOfSupplier(boolean byOldKey) {
-        UnaryOperator<PeerSettings> told = settings -> byOldKey ? detecting(true, settings) : pushingToAll(settings);
+        UnaryOperator<SettingValues> told = settings -> byOldKey ? detecting(true, settings) : pushingToAll(settings);
         SimulatedPeer leader = start(add(settings -> told.apply(leading(settings))));
         start(add(settings -> told.apply(following(settings))));
         startGo(OneOrganisation::following);

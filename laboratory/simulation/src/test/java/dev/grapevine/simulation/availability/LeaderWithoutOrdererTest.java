@@ -5,6 +5,7 @@ import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.peer.supply.SupplyState;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -80,7 +81,8 @@ class LeaderWithoutOrdererTest {
     @MethodSource("seeds")
     void aStandInGossipsTheBlocksThatItPulls(long seed) {
         Scenario scenario = Scenario.running(seed, 2, Scenario::pushingToAll);
-        SimulatedPeer plain = scenario.network().addPeer(ORG1, 2, settings -> settings.withExtensions(false));
+        SimulatedPeer plain =
+                scenario.network().addPeer(ORG1, 2, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         plain.start();
         scenario.settles();
         scenario.network().run(Duration.ofSeconds(20));
@@ -140,7 +142,8 @@ class LeaderWithoutOrdererTest {
     @MethodSource("seeds")
     void aPeerThatSpeaksOnlyFabricsProtocolTakesOver(long seed) {
         Scenario scenario = Scenario.running(seed, 1, Scenario::pushingToAll);
-        SimulatedPeer plain = scenario.network().addPeer(ORG1, 1, settings -> settings.withExtensions(false));
+        SimulatedPeer plain =
+                scenario.network().addPeer(ORG1, 1, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         plain.start();
         scenario.keepsLeader(scenario.peer(0), Duration.ofSeconds(20));
 
@@ -159,7 +162,7 @@ class LeaderWithoutOrdererTest {
                 1,
                 1,
                 settings -> pushingToAll(fallback ? settings : ModelledGoPeer.withoutFallback(settings))
-                        .withExtensions(extensions));
+                        .with(ExtensionKeys.EXTENSIONS, extensions));
         SimulatedPeer go = ModelledGoPeer.of(scenario.network().addPeer(ORG1, 1, settings -> settings));
         go.start();
         scenario.keepsLeader(scenario.peer(0), Duration.ofSeconds(20));

@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MalformedMessageException;
+import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
@@ -36,7 +36,7 @@ final class ModelledGoPeer implements SimulatedPeer.Surroundings {
 
     /** Changes a peer from its next start on. */
     static SimulatedPeer of(SimulatedPeer peer) {
-        peer.reconfigure(settings -> withoutFallback(settings.withExtensions(false)));
+        peer.reconfigure(settings -> withoutFallback(settings.with(ExtensionKeys.EXTENSIONS, false)));
         peer.standOn(new ModelledGoPeer(true));
         return peer;
     }
@@ -55,8 +55,8 @@ final class ModelledGoPeer implements SimulatedPeer.Surroundings {
         }
     }
 
-    static PeerSettings withoutFallback(PeerSettings settings) {
-        return settings.withState(Changed.with(settings.state(), StateTransferKeys.ORDERER_FALLBACK, false));
+    static SettingValues withoutFallback(SettingValues settings) {
+        return settings.with(StateTransferKeys.ORDERER_FALLBACK, false);
     }
 
     @Override

@@ -2,10 +2,11 @@ package dev.grapevine.simulation.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.health.ReplicationFindings;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
@@ -22,15 +23,15 @@ abstract class OneOrganisation {
     final Scenario scenario = Scenario.starting(1, 0, Scenario.ORG1);
     final SimulatedNetwork network = scenario.network();
 
-    static PeerSettings following(PeerSettings settings) {
-        return settings.withElection(ElectionConfig.defaults());
+    static SettingValues following(SettingValues settings) {
+        return settings.with(ElectionKeys.USE_LEADER_ELECTION, false);
     }
 
-    static PeerSettings leading(PeerSettings settings) {
-        return settings.withElection(settings.election().leading());
+    static SettingValues leading(SettingValues settings) {
+        return settings.with(ElectionKeys.USE_LEADER_ELECTION, false).with(ElectionKeys.ORG_LEADER, true);
     }
 
-    SimulatedPeer add(UnaryOperator<PeerSettings> settings) {
+    SimulatedPeer add(UnaryOperator<SettingValues> settings) {
         return network.addPeer(Scenario.ORG1, network.peers().size(), settings);
     }
 
@@ -47,14 +48,13 @@ abstract class OneOrganisation {
     }
 
     /** Adds peers that all know each other's addresses, and returns them in the order of their PKI-IDs. */
-    List<SimulatedPeer> addRanked(int count, UnaryOperator<PeerSettings> settings) {
+    List<SimulatedPeer> addRanked(int count, UnaryOperator<SettingValues> settings) {
         List<SimulatedPeer> peers = Stream.generate(() -> add(settings))
                 .limit(count)
                 .sorted(Comparator.comparing(SimulatedPeer::pkiId))
                 .toList();
         String[] addresses = peers.stream().map(SimulatedPeer::address).toArray(String[]::new);
-        peers.forEach(peer ->
-                peer.reconfigure(own -> own.withDiscovery(own.discovery().withBootstrap(addresses))));
+        peers.forEach(peer -> peer.reconfigure(own -> own.with(MembershipKeys.BOOTSTRAP, List.of(addresses))));
         return peers;
     }
 

@@ -4,6 +4,7 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.channel.Standing;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -95,7 +96,8 @@ class RollingRestartTest {
     @CsvSource({"1, false", "2, true"})
     void goPeersLeaveARestartedPeerAloneUntilItIsReadyIfItHasASibling(int peers, boolean isHidden) {
         Scenario scenario = remembering(1, peers);
-        SimulatedPeer go = scenario.network().addPeer(ORG1, peers, settings -> settings.withExtensions(false));
+        SimulatedPeer go =
+                scenario.network().addPeer(ORG1, peers, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         go.start();
         announce(scenario.peer(peers - 1), new Standing(true, true, false, 0));
         scenario.network().run(Duration.ofSeconds(30));
@@ -115,10 +117,11 @@ class RollingRestartTest {
     @CsvSource({"ready, true", "unready, false", "faulty, false", "earlier, false", "restarted, false", "dead, false"})
     void aSlowStartHidesAPeerOnlyBehindASiblingThatServes(String state, boolean isHidden) {
         Scenario scenario = remembering(1, 2);
-        SimulatedPeer go = scenario.network().addPeer(ORG1, 2, settings -> settings.withExtensions(false));
+        SimulatedPeer go =
+                scenario.network().addPeer(ORG1, 2, settings -> settings.with(ExtensionKeys.EXTENSIONS, false));
         // This member joins no channel, so a start waits 3 s for its state info.
         scenario.network()
-                .addPeer(ORG1, 3, settings -> settings.withExtensions(false))
+                .addPeer(ORG1, 3, settings -> settings.with(ExtensionKeys.EXTENSIONS, false))
                 .startWithoutChannel();
         go.start();
         SimulatedPeer sibling = scenario.peer(1);

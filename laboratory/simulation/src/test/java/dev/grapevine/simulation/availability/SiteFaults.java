@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryTransport;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedOrdering;
@@ -95,8 +94,9 @@ final class SiteFaults {
         return ModelledGoPeer.of(network.addPeer(
                 ORG1,
                 network.peers().size(),
-                settings -> settings.withElection(ElectionConfig.defaults().leading())
-                        .withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, false))));
+                settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false)
+                        .with(ElectionKeys.ORG_LEADER, true)
+                        .with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, false)));
     }
 
     /** Orders blocks before, during and after the fault, and waits until every peer has them. */

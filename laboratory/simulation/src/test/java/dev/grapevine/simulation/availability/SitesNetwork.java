@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Comparators;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.election.ElectionConfig;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.settings.ElectionKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.NetworkObserver;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
@@ -118,9 +118,10 @@ final class SitesNetwork {
         sites.add(site);
     }
 
-    private PeerSettings configure(PeerSettings electing, boolean isFirstOfSite) {
-        PeerSettings leader = electing.withElection(ElectionConfig.defaults().leading());
-        PeerSettings follower = electing.withElection(ElectionConfig.defaults());
+    private SettingValues configure(SettingValues electing, boolean isFirstOfSite) {
+        SettingValues leader =
+                electing.with(ElectionKeys.USE_LEADER_ELECTION, false).with(ElectionKeys.ORG_LEADER, true);
+        SettingValues follower = electing.with(ElectionKeys.USE_LEADER_ELECTION, false);
         return switch (supply) {
             case ELECTED, NO_ROUTE -> electing;
             case STATIC_LEADER_AT_EACH_SITE -> isFirstOfSite ? leader : follower;

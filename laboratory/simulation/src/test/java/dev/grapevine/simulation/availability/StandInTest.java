@@ -3,9 +3,8 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedHsms;
 import dev.grapevine.simulation.SimulatedPeer;
@@ -158,9 +157,7 @@ class StandInTest extends OneOrganisation {
     void aStandInReplacesAGoLeaderOnlyIfItPushesBlocks(boolean pushes) {
         List<SimulatedPeer> peers = addRanked(2, settings -> settings);
         start(ModelledGoPeer.of(peers.get(1)));
-        peers.get(0)
-                .reconfigure(settings -> settings.withDeliver(
-                        Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, pushes)));
+        peers.get(0).reconfigure(settings -> settings.with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, pushes));
 
         start(peers.get(0));
 
@@ -217,8 +214,8 @@ class StandInTest extends OneOrganisation {
 
     @Test
     void aStaticLeaderWithoutARouteIsPromptAlsoWhereBlocksAreNotPushed() {
-        UnaryOperator<PeerSettings> sample = settings -> leading(settings)
-                .withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, false));
+        UnaryOperator<SettingValues> sample =
+                settings -> leading(settings).with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, false);
         start(add(sample));
         network.cutOffFromOrdering(List.of(start(add(sample))));
         network.run(Duration.ofSeconds(2));

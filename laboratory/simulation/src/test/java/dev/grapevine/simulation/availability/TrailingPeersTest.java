@@ -4,10 +4,10 @@ import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.health.ReplicationFindings;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.Sites;
@@ -37,15 +37,15 @@ class TrailingPeersTest {
                 .addPeer(
                         ORG1,
                         0,
-                        settings ->
-                                settings.withElection(ElectionConfig.defaults().leading()));
+                        settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false)
+                                .with(ElectionKeys.ORG_LEADER, true));
         for (int number = 1; number < 3; number++) {
             scenario.network()
                     .addPeer(
                             ORG1,
                             number,
-                            settings ->
-                                    ModelledGoPeer.withoutFallback(settings.withElection(ElectionConfig.defaults())));
+                            settings -> ModelledGoPeer.withoutFallback(
+                                    settings.with(ElectionKeys.USE_LEADER_ELECTION, false)));
         }
         scenario.network().sites().place(scenario.peer(2), line);
         scenario.peers().forEach(SimulatedPeer::start);

@@ -3,7 +3,7 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.discovery.DiscoveryConfig;
+import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -43,9 +43,9 @@ class TwinInChannelTest {
                 scenario.peers().stream().filter(peer -> !peer.equals(survivor)).toList();
         SimulatedPeer twin = survivor.twin();
         String advertised = (sameAddress ? survivor : twin).address();
-        twin.reconfigure(usual -> usual.withDiscovery(DiscoveryConfig.defaults(advertised)
-                .withExternalEndpoint(advertised)
-                .withBootstrap(others.get(0).address())));
+        twin.reconfigure(usual -> usual.with(MembershipKeys.ENDPOINT, advertised)
+                .with(MembershipKeys.EXTERNAL_ENDPOINT, advertised)
+                .with(MembershipKeys.BOOTSTRAP, List.of(others.get(0).address())));
         twin.start(Duration.ofMinutes(5));
         scenario.network().run(Duration.ofSeconds(seconds));
 

@@ -5,11 +5,11 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.health.ReplicationFindings;
 import dev.grapevine.proto.extension.MemberProperties;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.simulation.BlockTraffic;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
@@ -84,8 +84,9 @@ class ZoneFaultsTest {
         network.addPeers(
                 ORG1,
                 4,
-                settings -> settings.withElection(ElectionConfig.defaults().leading()));
-        network.addPeer(ORG1, 4, settings -> settings.withElection(ElectionConfig.defaults()))
+                settings ->
+                        settings.with(ElectionKeys.USE_LEADER_ELECTION, false).with(ElectionKeys.ORG_LEADER, true));
+        network.addPeer(ORG1, 4, settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false))
                 .start();
         network.run(Duration.ofSeconds(20));
         BlockTraffic traffic = new BlockTraffic();
@@ -103,16 +104,20 @@ class ZoneFaultsTest {
         SimulatedNetwork network = scenario.network();
         Sites.Line toGoPeers = new Sites.Line(Duration.ofMillis(2), 1e9);
         for (int number = 0; number < 7; number++) {
-            ElectionConfig role = number == 0 ? ElectionConfig.defaults().leading() : ElectionConfig.defaults();
-            SimulatedPeer peer = network.addPeer(ORG1, number, settings -> settings.withElection(role));
+            boolean leads = number == 0;
+            SimulatedPeer peer = network.addPeer(
+                    ORG1,
+                    number,
+                    settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false)
+                            .with(ElectionKeys.ORG_LEADER, leads));
             if (number > 4) {
                 network.sites().place(ModelledGoPeer.withoutStateTransfer(peer), toGoPeers);
-            } else if (goLeads && role.orgLeader()) {
+            } else if (goLeads && leads) {
                 ModelledGoPeer.of(peer);
             } else {
                 Scenario.label(peer, zones.get(number % zones.size()));
             }
-            if (role.orgLeader()) {
+            if (leads) {
                 peer.reconfigure(Scenario::pushingToAll);
             }
             peer.start();

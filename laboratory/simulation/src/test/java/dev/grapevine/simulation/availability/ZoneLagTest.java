@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Comparators;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.simulation.NetworkObserver;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
@@ -36,8 +36,12 @@ class ZoneLagTest {
         Sites.Line far = new Sites.Line(Duration.ofMillis(100), 1.5e6);
         List<OrdererEndpoint> orderers = SimulatedOrdering.nodes().endpoints();
         for (int number = 0; number < 4; number++) {
-            ElectionConfig role = number % 2 == 0 ? ElectionConfig.defaults().leading() : ElectionConfig.defaults();
-            SimulatedPeer peer = network.addPeer(ORG1, number, settings -> settings.withElection(role));
+            boolean leads = number % 2 == 0;
+            SimulatedPeer peer = network.addPeer(
+                    ORG1,
+                    number,
+                    settings -> settings.with(ElectionKeys.USE_LEADER_ELECTION, false)
+                            .with(ElectionKeys.ORG_LEADER, leads));
             Scenario.label(peer, number < 2 ? "home" : "far");
             network.ordering().cutRoutes(peer.address(), orderers.subList(0, 1));
             if (number >= 2) {

@@ -2,9 +2,9 @@ package dev.grapevine.simulation.bench;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.gossip.push.BatchingEmitter;
-import dev.grapevine.gossip.push.PushConfig;
 import dev.grapevine.gossip.push.PushedMessage;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
@@ -28,7 +28,7 @@ public class EmitterBenchmark {
                     .build()),
             null);
     private final BatchingEmitter emitter =
-            new BatchingEmitter(new VirtualTime(1).newNode(), PushConfig.defaults(), batch -> emitted = batch);
+            new BatchingEmitter(new VirtualTime(1).newNode(), SettingValues.DEFAULTS, batch -> emitted = batch);
     private List<PushedMessage> emitted = List.of();
 
     @Benchmark

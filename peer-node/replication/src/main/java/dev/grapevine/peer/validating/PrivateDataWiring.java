@@ -30,8 +30,8 @@ record PrivateDataWiring(PrivateDataExchange exchange) implements BlockAttachmen
                 channel.waiting(),
                 ports.meters(),
                 ports.rejections());
-        PrivateDataExchange exchange = new PrivateDataExchange(
-                context, channel.settings().privateData(), ledger, new CollectionPeers(gossip, ports));
+        PrivateDataExchange exchange =
+                new PrivateDataExchange(context, channel.settings(), ledger, new CollectionPeers(gossip, ports));
         gossip.onPrivateData(exchange::handle);
         blocks.onVerified((source, block) -> exchange.verified(block));
         blocks.onCommit(block -> {

@@ -15,6 +15,8 @@ import dev.grapevine.privdata.exchange.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.settings.ChannelKeys;
+import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.state.BlockAttachments;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,11 +45,11 @@ public final class ValidatingChannel implements ChannelExtension {
             Consumer<Optional<String>> onFork) {
         NodePorts ports = channel.ports();
         GossipChannel gossip = channel.gossip();
-        Duration heightInterval = channel.settings().gossip().publishStateInfoInterval();
+        Duration heightInterval = channel.settings().get(ChannelKeys.PUBLISH_STATE_INFO_INTERVAL);
         LevelPeers level = new LevelPeers(ports.scheduler()::nanoTime, heightInterval);
         this.id = gossip.id();
         this.privateData = privateLedger
-                .filter(ledger -> channel.settings().privateData().enabled())
+                .filter(ledger -> channel.settings().get(PrivateDataKeys.ENABLED))
                 .map(ledger -> PrivateDataWiring.of(channel, ledger));
         this.agreement = new AgreementWatch(
                 new AgreementPorts(

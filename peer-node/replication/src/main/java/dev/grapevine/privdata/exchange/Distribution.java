@@ -10,11 +10,11 @@ import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers;
 import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.privdata.Copies;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.privdata.Pushes;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ final class Distribution {
     private final ChannelMembers members;
     private final Pushes pushing;
 
-    Distribution(PrivateDataContext context, PrivateDataConfig config, PrivateLedger ledger, ChannelMembers members) {
+    Distribution(PrivateDataContext context, SettingValues config, PrivateLedger ledger, ChannelMembers members) {
         this.context = context;
         this.ledger = ledger;
         this.members = members;

@@ -10,8 +10,9 @@ import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.ChannelMembers;
 import dev.grapevine.privdata.ChannelMembers.Member;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.HashSet;
@@ -37,7 +38,7 @@ final class Fetcher {
     private static final int MIN_CHARGE = 16 << 10;
 
     private final PrivateDataContext context;
-    private final PrivateDataConfig config;
+    private final SettingValues config;
     private final PrivateLedger ledger;
     private final ChannelMembers members;
     private final Wants wants = new Wants();
@@ -52,7 +53,7 @@ final class Fetcher {
     private long preparing;
     private boolean stopped;
 
-    Fetcher(PrivateDataContext context, PrivateDataConfig config, PrivateLedger ledger, ChannelMembers members) {
+    Fetcher(PrivateDataContext context, SettingValues config, PrivateLedger ledger, ChannelMembers members) {
         this.context = context;
         this.config = config;
         this.ledger = ledger;
@@ -120,7 +121,7 @@ final class Fetcher {
     }
 
     void listChanged() {
-        if (config.reconciliationEnabled() && !stopped) {
+        if (config.get(PrivateDataKeys.RECONCILIATION_ENABLED) && !stopped) {
             sweep.begin();
         }
     }

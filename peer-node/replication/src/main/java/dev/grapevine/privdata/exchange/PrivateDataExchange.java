@@ -9,11 +9,11 @@ import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.ChannelMembers;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.proto.settings.SettingValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -35,7 +35,7 @@ public final class PrivateDataExchange {
     private final MissingReport report;
 
     public PrivateDataExchange(
-            PrivateDataContext context, PrivateDataConfig config, PrivateLedger ledger, ChannelMembers members) {
+            PrivateDataContext context, SettingValues config, PrivateLedger ledger, ChannelMembers members) {
         this.context = context;
         this.ledger = ledger;
         this.members = members;

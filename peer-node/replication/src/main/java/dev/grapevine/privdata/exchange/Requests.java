@@ -10,10 +10,11 @@ import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.ChannelMembers;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -48,7 +49,7 @@ final class Requests {
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
     private final PrivateDataContext context;
-    private final PrivateDataConfig config;
+    private final SettingValues config;
     private final PrivateLedger ledger;
     private final ChannelMembers members;
     private final Wants wants;
@@ -85,7 +86,7 @@ final class Requests {
     /** @param onChange run when a peer has become free or a set is due again */
     Requests(
             PrivateDataContext context,
-            PrivateDataConfig config,
+            SettingValues config,
             PrivateLedger ledger,
             ChannelMembers members,
             Wants wants,
@@ -103,7 +104,7 @@ final class Requests {
         Request draft = drafts.get(peer);
         if (draft != null) {
             return draft.sets.size() < draft.link.digests
-                    && (draft.blocks.size() < config.reconcileBatchSize()
+                    && (draft.blocks.size() < config.get(PrivateDataKeys.RECONCILE_BATCH_SIZE)
                             || draft.blocks.contains(want.id().block()));
         }
         Link link = links.get(peer);

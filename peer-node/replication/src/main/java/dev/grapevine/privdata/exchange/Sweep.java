@@ -3,7 +3,8 @@ package dev.grapevine.privdata.exchange;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.SetId;
-import dev.grapevine.privdata.PrivateDataConfig;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import java.util.ArrayDeque;
@@ -18,7 +19,7 @@ final class Sweep {
     private static final int PAGE = 512;
 
     private final PrivateDataContext context;
-    private final PrivateDataConfig config;
+    private final SettingValues config;
     private final PrivateLedger ledger;
     private final Wants wants;
     private final Runnable onAdmitted;
@@ -32,19 +33,16 @@ final class Sweep {
     private final Backoff pauses;
     private int repeats;
 
-    Sweep(
-            PrivateDataContext context,
-            PrivateDataConfig config,
-            PrivateLedger ledger,
-            Wants wants,
-            Runnable onAdmitted) {
+    Sweep(PrivateDataContext context, SettingValues config, PrivateLedger ledger, Wants wants, Runnable onAdmitted) {
         this.context = context;
         this.config = config;
         this.ledger = ledger;
         this.wants = wants;
         this.onAdmitted = onAdmitted;
         this.next = new Alarm(context.scheduler());
-        this.pauses = Backoff.doubling(config.reconcileSleepInterval(), config.deprioritizedDataReconcilerInterval());
+        this.pauses = Backoff.doubling(
+                config.get(PrivateDataKeys.RECONCILE_SLEEP_INTERVAL),
+                config.get(PrivateDataKeys.DEPRIORITIZED_DATA_RECONCILER_INTERVAL));
     }
 
     /** Begins a sweep now, or when the running one is over. */
@@ -64,9 +62,9 @@ final class Sweep {
     void goOn() {
         if (running) {
             feed();
-        } else if (config.reconciliationEnabled() && wants.hasRoomForLost()) {
+        } else if (config.get(PrivateDataKeys.RECONCILIATION_ENABLED) && wants.hasRoomForLost()) {
             begin();
-        } else if (config.reconciliationEnabled() && wants.hasOverflowed() && !next.isSet()) {
+        } else if (config.get(PrivateDataKeys.RECONCILIATION_ENABLED) && wants.hasOverflowed() && !next.isSet()) {
             repeats++;
             next.set(pauses.after(repeats), this::begin);
         }
@@ -110,7 +108,7 @@ final class Sweep {
                         context.channel(),
                         String.valueOf(failure));
                 running = false;
-                next.set(config.reconcileSleepInterval(), this::begin);
+                next.set(config.get(PrivateDataKeys.RECONCILE_SLEEP_INTERVAL), this::begin);
             } else if (running && sets != null) {
                 page.addAll(sets);
                 atEnd = sets.size() < PAGE;

@@ -3,8 +3,9 @@ package dev.grapevine.privdata.exchange;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.SetId;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -84,10 +85,13 @@ final class Want {
     }
 
     /** Without reconciliation, a set is pulled in its first rounds, because reads fail without it. A new block's set is also pulled up to the threshold. */
-    boolean isGivenUp(long now, PrivateDataConfig config) {
-        return !config.reconciliationEnabled()
+    boolean isGivenUp(long now, SettingValues config) {
+        return !config.get(PrivateDataKeys.RECONCILIATION_ENABLED)
                 && isPastFirstRounds()
-                && (!ofNewBlock || now - begun >= config.pullRetryThreshold().toNanos());
+                && (!ofNewBlock
+                        || now - begun
+                                >= config.get(PrivateDataKeys.PULL_RETRY_THRESHOLD)
+                                        .toNanos());
     }
 
     private boolean isPastFirstRounds() {
@@ -130,7 +134,7 @@ final class Want {
     }
 
     /** @param jitter stretches a round that begins now */
-    void asked(RemotePeer peer, long now, PrivateDataConfig config, double jitter) {
+    void asked(RemotePeer peer, long now, SettingValues config, double jitter) {
         if (!inRound) {
             inRound = true;
             roundEnd = now + (long) (length(now, config).toNanos() * jitter);
@@ -141,13 +145,14 @@ final class Want {
         replies.put(peer, Reply.ASKED);
     }
 
-    private Duration length(long now, PrivateDataConfig config) {
+    private Duration length(long now, SettingValues config) {
         if (!isPastFirstRounds()) {
-            return Collections.min(List.of(Duration.ofSeconds(FIRST_ROUNDS[rounds]), config.reconcileSleepInterval()));
+            return Collections.min(List.of(
+                    Duration.ofSeconds(FIRST_ROUNDS[rounds]), config.get(PrivateDataKeys.RECONCILE_SLEEP_INTERVAL)));
         }
         return now - begun < FIRST_HOUR
-                ? config.reconcileSleepInterval()
-                : config.deprioritizedDataReconcilerInterval();
+                ? config.get(PrivateDataKeys.RECONCILE_SLEEP_INTERVAL)
+                : config.get(PrivateDataKeys.DEPRIORITIZED_DATA_RECONCILER_INTERVAL);
     }
 
     /** A peer has not given the set, so the next peer may be asked at once. */

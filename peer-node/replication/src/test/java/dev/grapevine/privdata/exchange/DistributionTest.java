@@ -6,7 +6,6 @@ import static dev.grapevine.privdata.exchange.ModelChain.ORG3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.proto.settings.SettingValues;
@@ -143,8 +142,7 @@ class DistributionTest extends FetchingFixture {
         ModelNetwork.Peer peer = network.add(
                 ORG1,
                 "configured",
-                new PrivateDataConfig(
-                        SettingValues.DEFAULTS.with(PrivateDataKeys.PUSH_ACK_TIMEOUT, Duration.ofSeconds(seconds))));
+                SettingValues.DEFAULTS.with(PrivateDataKeys.PUSH_ACK_TIMEOUT, Duration.ofSeconds(seconds)));
         network.loses = (from, to) -> true;
         peer.run(() -> peer.exchange.endorsed(List.of(write("ours", 1, 1)), outcomes::add));
         pass(failsAfterMillis - 50);

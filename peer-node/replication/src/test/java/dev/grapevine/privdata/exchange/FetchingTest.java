@@ -8,10 +8,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.privdata.exchange.ModelChain.Written;
 import dev.grapevine.privdata.exchange.ModelNetwork.Peer;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.settings.PrivateDataKeys;
@@ -169,10 +167,8 @@ class FetchingTest extends FetchingFixture {
 
     @Test
     void withoutReconciliationAndWithoutAPullThresholdASetIsPulledBrieflyAndThenOnlyOnCommand() {
-        PrivateDataConfig once =
-                Changed.with(PrivateDataConfig.defaults(), PrivateDataKeys.RECONCILIATION_ENABLED, false);
-        Peer passive =
-                network.add(ORG1, "passive", Changed.with(once, PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ZERO));
+        SettingValues once = SettingValues.DEFAULTS.with(PrivateDataKeys.RECONCILIATION_ENABLED, false);
+        Peer passive = network.add(ORG1, "passive", once.with(PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ZERO));
         Written set = order(member);
         network.loses = (from, to) -> true;
         passive.run(() -> passive.exchange.verified(ModelChain.verified(1)));
@@ -195,9 +191,9 @@ class FetchingTest extends FetchingFixture {
         Peer impatient = network.add(
                 ORG1,
                 "impatient",
-                new PrivateDataConfig(SettingValues.DEFAULTS
+                SettingValues.DEFAULTS
                         .with(PrivateDataKeys.RECONCILIATION_ENABLED, false)
-                        .with(PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ofSeconds(60))));
+                        .with(PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ofSeconds(60)));
         order();
         commit();
         pass(600_000);

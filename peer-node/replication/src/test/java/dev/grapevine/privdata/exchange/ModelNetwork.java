@@ -7,7 +7,6 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.privdata.ChannelMembers;
 import dev.grapevine.privdata.Copies;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -15,6 +14,7 @@ import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,10 +41,10 @@ final class ModelNetwork {
     }
 
     Peer add(MspId organisation, String name) {
-        return add(organisation, name, PrivateDataConfig.defaults());
+        return add(organisation, name, SettingValues.DEFAULTS);
     }
 
-    Peer add(MspId organisation, String name, PrivateDataConfig config) {
+    Peer add(MspId organisation, String name, SettingValues config) {
         Peer peer = new Peer(organisation, name, config);
         peers.add(peer);
         return peer;
@@ -65,7 +65,7 @@ final class ModelNetwork {
         RecordingMeters meters = new RecordingMeters();
         final List<Request> requests = new ArrayList<>();
         final List<GossipMessage> pushes = new ArrayList<>();
-        private final PrivateDataConfig config;
+        private final SettingValues config;
         private VirtualTime.Node loop = time.newNode();
         PrivateDataExchange exchange;
         boolean alive = true;
@@ -77,7 +77,7 @@ final class ModelNetwork {
         @Nullable
         Consumer<ReceivedMessage> script;
 
-        private Peer(MspId organisation, String name, PrivateDataConfig config) {
+        private Peer(MspId organisation, String name, SettingValues config) {
             this.organisation = organisation;
             this.config = config;
             this.identity = ModelledCrypto.identity(organisation, name);

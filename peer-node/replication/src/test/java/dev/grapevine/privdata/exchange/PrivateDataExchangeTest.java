@@ -12,7 +12,6 @@ import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers;
 import dev.grapevine.privdata.Copies;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
@@ -23,6 +22,7 @@ import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ class PrivateDataExchangeTest {
                     new SharedBytes(MemoryBudget.AMPLE),
                     meters,
                     new RejectionLog(loop, meters)),
-            PrivateDataConfig.defaults(),
+            SettingValues.DEFAULTS,
             disk,
             channel);
 

@@ -9,13 +9,13 @@ import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.discovery.AnchorPeer;
 import dev.grapevine.privdata.AnchorContacts;
-import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.privdata.PushForwarder;
 import dev.grapevine.privdata.exchange.ModelNetwork.Peer;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ class PushForwarderTest extends FetchingFixture implements AnchorContacts.Networ
     private final PushForwarder forwarder = new PushForwarder(
             ModelChain.CHANNEL,
             new PushForwarder.Ports(loop, loop, ModelChain.crypto(ORG1), memory, failures::add),
-            PrivateDataConfig.defaults(),
+            SettingValues.DEFAULTS,
             us,
             new AnchorContacts(loop, this));
     private int position;
