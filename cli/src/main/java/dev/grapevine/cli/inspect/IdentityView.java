@@ -6,10 +6,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.Json;
-import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.msp.Identity.ClaimedCertificate;
 import dev.grapevine.proto.PkiId;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -29,16 +28,16 @@ public final class IdentityView {
         view.put("msp_id", identity.getMspid());
         view.put("pki_id", PkiId.of(identity).hex());
         try {
-            describe(certificate(identity.getIdBytes()), view);
+            describe(ClaimedCertificate.of(identity.getIdBytes()), view);
         } catch (IllegalArgumentException | InvalidNameException e) {
             view.put("certificate_error", "not an X.509 certificate in PEM: " + e.getMessage());
         }
         return view;
     }
 
-    private static void describe(X509Certificate certificate, ObjectNode view) throws InvalidNameException {
+    private static void describe(ClaimedCertificate certificate, ObjectNode view) throws InvalidNameException {
         view.put("subject", subject(certificate));
-        view.put("expires_at", certificate.getNotAfter().toInstant().toString());
+        view.put("expires_at", certificate.notAfter().toString());
         ArrayNode units = view.putArray("organizational_units");
         for (Rdn part : new LdapName(subject(certificate)).getRdns()) {
             if (part.getType().equalsIgnoreCase("OU")) {
@@ -47,12 +46,8 @@ public final class IdentityView {
         }
     }
 
-    private static String subject(X509Certificate certificate) {
-        return certificate.getSubjectX500Principal().getName(X500Principal.RFC2253);
-    }
-
-    private static X509Certificate certificate(ByteString pem) {
-        return new PemText("the text", pem).certificates().get(0);
+    private static String subject(ClaimedCertificate certificate) {
+        return certificate.subject().getName(X500Principal.RFC2253);
     }
 
     /** The subject of a creator's certificate, or a placeholder if the certificate cannot be read. */
@@ -61,7 +56,7 @@ public final class IdentityView {
         try {
             SerializedIdentity identity = SerializedIdentity.parseFrom(creator);
             view.put("msp_id", identity.getMspid());
-            view.put("subject", subject(certificate(identity.getIdBytes())));
+            view.put("subject", subject(ClaimedCertificate.of(identity.getIdBytes())));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             view.put("error", "the creator is not an X.509 identity: " + e.getMessage());
         }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import javax.security.auth.x500.X500Principal;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,27 @@ public final class Identity implements MspIdentity {
 
     /** The parsed certificate and its key take several times as much memory as the serialised identity. */
     private static final int MEMORY_PER_BYTE = 8;
+
+    /**
+     * The particulars of the certificate that an MSP would take from an identity, without its validation. Code that names a signer needs this class,
+     * because a client can arrange its PEM text so that other readers find another member's certificate in it, or none.
+     */
+    public record ClaimedCertificate(X500Principal subject, Instant notAfter) {
+        /**
+         * Reads the {@code id_bytes} of an msp.SerializedIdentity.
+         *
+         * @throws IllegalArgumentException if they hold no readable certificate, saying why
+         */
+        public static ClaimedCertificate of(ByteString idBytes) {
+            try {
+                Certificate certificate = Certificate.ofPem(idBytes);
+                return new ClaimedCertificate(
+                        new X500Principal(certificate.subject().toByteArray()), certificate.notAfter());
+            } catch (RefusedException e) {
+                throw new IllegalArgumentException(e.rejection().detail(), e);
+            }
+        }
+    }
 
     private final Msp msp;
     private final PkiId pkiId;
