@@ -5,25 +5,22 @@ import static dev.grapevine.services.endorser.SystemChaincode.success;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.ledger.archive.BlockReader;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.large.Ropes;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import io.grpc.Context;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
-import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
 import org.hyperledger.fabric.protos.peer.Response;
 
@@ -108,17 +105,13 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
         return answer.build();
     }
 
-    private static ByteString processed(ByteString envelope, int code) {
-        try {
-            CodedInputStream input = envelope.newCodedInput();
-            input.enableAliasing(true);
-            return Ropes.of(ProcessedTransaction.newBuilder()
-                    .setTransactionEnvelope(Envelope.parseFrom(input))
-                    .setValidationCode(code)
-                    .build());
-        } catch (IOException e) {
-            throw new IllegalStateException("a stored transaction does not parse", e);
-        }
+    /** Returns a protos.ProcessedTransaction. The envelope stays as it is stored, because Java's parser refuses some that are valid. */
+    static ByteString processed(ByteString envelope, int code) {
+        return Fields.serialise(ProcessedTransaction.TRANSACTIONENVELOPE_FIELD_NUMBER, envelope)
+                .concat(ProcessedTransaction.newBuilder()
+                        .setValidationCode(code)
+                        .build()
+                        .toByteString());
     }
 
     /** The largest 64-bit number stands for the last block, as in Fabric's block store. */
