@@ -87,6 +87,15 @@ class LauncherTest {
                 .containsPattern(" InitialHeapSize += " + (24 << 20) + " ");
     }
 
+    @ParameterizedTest
+    @CsvSource({"show, 4", "get, 1"})
+    void onlyAnExportGetsTheOptimisingCompiler(String command, int level) throws Exception {
+        Path home = install("exec '" + ChildJvm.java() + "' \"${@:1:$#-4}\" -XX:+PrintFlagsFinal -version");
+
+        assertThat(output(new ProcessBuilder("bash", home.resolve("grapevine").toString(), "ledger", command)))
+                .containsPattern(" TieredStopAtLevel += " + level + " ");
+    }
+
     @Test
     void theOperatorMayChooseASmallerFirstHeap() throws Exception {
         Path home = install("exec '" + ChildJvm.java() + "' \"${@:1:$#-3}\" -version");

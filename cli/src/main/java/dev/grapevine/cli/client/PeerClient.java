@@ -6,6 +6,8 @@ import com.google.protobuf.Parser;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.comm.grpc.admission.ProposalRefusal;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
@@ -21,10 +23,12 @@ import org.hyperledger.fabric.protos.peer.ChannelInfo;
 import org.hyperledger.fabric.protos.peer.ChannelQueryResponse;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.hyperledger.fabric.protos.peer.JoinBySnapshotStatus;
+import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
 import org.hyperledger.fabric.protos.peer.Proposal;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** Calls to the system chaincodes of a peer, as the {@code peer channel} command makes them. */
 public record PeerClient(Connection connection, Duration timeout) {
@@ -127,6 +131,22 @@ public record PeerClient(Connection connection, Duration timeout) {
         return parse(
                 query(channel, "qscc", "GetBlockByTxID", ByteString.copyFromUtf8(channel), ByteString.copyFromUtf8(id)),
                 Block.parser());
+    }
+
+    /** Returns the envelope of the first transaction with this ID, unless that one is invalid or QSCC does not serve it. */
+    public Optional<ByteString> validTransaction(String channel, String id) {
+        Response response = respond(
+                channel, "qscc", "GetTransactionByID", ByteString.copyFromUtf8(channel), ByteString.copyFromUtf8(id));
+        if (response.getStatus() != OK) {
+            return Optional.empty();
+        }
+        // Java's parser refuses some envelopes that are valid.
+        return Optional.ofNullable(
+                        Fields.read(MessageType.of(ProcessedTransaction.getDescriptor()), response.getPayload()))
+                .filter(found ->
+                        found.number(ProcessedTransaction.VALIDATIONCODE_FIELD_NUMBER) == TxValidationCode.VALID_VALUE)
+                .map(found -> found.messageOrEmpty(ProcessedTransaction.TRANSACTIONENVELOPE_FIELD_NUMBER)
+                        .toByteString());
     }
 
     private static long number(String which) {

@@ -8,6 +8,7 @@ import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.StateClient;
 import dev.grapevine.cli.ledger.Signers.Signer;
+import dev.grapevine.ledger.form.EntryParts;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.time.ClaimedTime;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Prints the changes of keys. The peer's history does not store who wrote them, so each writer is read from the change's block. */
+/** Prints the changes of keys. The peer's history does not store who wrote them, so each writer is read from the change's transaction. */
 @Command(
         name = "history",
         description = {
@@ -46,11 +47,19 @@ final class HistoryCommand implements Runnable {
         });
     }
 
-    /** Finds the transaction by its position, because its ID may also be that of an invalid transaction before it. */
     private Optional<Signer> writer(PeerClient peer, KeyChange change) {
+        return peer.validTransaction(chaincode.channel(), change.getTransactionId())
+                .map(envelope -> EntryParts.of(envelope).serialisedCreator())
+                .or(() -> creatorInBlock(peer, change))
+                .map(signers::of);
+    }
+
+    /** An invalid transaction earlier in the block may have claimed the same ID, and then only the position finds the change's own. */
+    private Optional<ByteString> creatorInBlock(PeerClient peer, KeyChange change) {
         return peer.blockIfServed(chaincode.channel(), change.getBlock(), this::explainUnknownWriter)
-                .map(block -> ShownTransaction.at(block, change.getTransaction()))
-                .map(transaction -> signers.of(transaction.creator().orElse(ByteString.EMPTY)));
+                .map(block -> ShownTransaction.at(block, change.getTransaction())
+                        .creator()
+                        .orElse(ByteString.EMPTY));
     }
 
     private void explainUnknownWriter(String refusal) {
@@ -80,8 +89,13 @@ final class HistoryCommand implements Runnable {
                 new Height(change.getBlock(), change.getTransaction()).toString(),
                 time,
                 KeyText.of(change.getTransactionId()),
-                change.getDeleted() ? "(deleted)" : KeyText.of(ValueText.of(change.getValue())),
+                change.getDeleted() ? "(deleted)" : column(change.getValue()),
                 writer.map(Signer::text).orElse("(unknown writer)"));
         chaincode.node().print(json, text);
+    }
+
+    /** Keeps a value within its column. Its backslashes stay as they are, so that a script can still parse a JSON value. */
+    private static String column(ByteString value) {
+        return ValueText.of(value).replace("\t", "\\t").replace("\n", "\\n");
     }
 }

@@ -1,7 +1,13 @@
 package dev.grapevine.cli.ledger;
 
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.script.Invocation;
+import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.proto.state.KeyChange;
+import dev.grapevine.proto.state.KeyChanges;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -22,10 +28,12 @@ import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
 import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverResponse;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
 import org.hyperledger.fabric.protos.peer.Proposal;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** Serves any blocks through Deliver and QSCC, and can break its stream. Its index finds every transaction ID in the last block. */
 final class BlockServer implements AutoCloseable {
@@ -35,6 +43,12 @@ final class BlockServer implements AutoCloseable {
     volatile int failingBlock = -1;
 
     volatile Consumer<StreamObserver<DeliverResponse>> failure = StreamObserver::onCompleted;
+
+    /** The history of every key. */
+    final List<KeyChange> changes = new CopyOnWriteArrayList<>();
+
+    /** The functions of system chaincodes that were called. */
+    final List<String> calls = new CopyOnWriteArrayList<>();
 
     private final Server server;
 
@@ -49,6 +63,28 @@ final class BlockServer implements AutoCloseable {
 
     String address() {
         return "localhost:" + server.getPort();
+    }
+
+    void commit(List<TxValidationCode> codes, ByteString... entries) {
+        Block.Builder block = Block.newBuilder();
+        block.getHeaderBuilder().setNumber(blocks.size());
+        block.getDataBuilder().addAllData(List.of(entries));
+        block.getMetadataBuilder()
+                .addMetadata(ByteString.EMPTY)
+                .addMetadata(ByteString.EMPTY)
+                .addMetadata(ByteString.copyFrom(Bytes.toArray(Lists.transform(codes, TxValidationCode::getNumber))));
+        blocks.add(block.build());
+    }
+
+    private ByteString firstTransaction(ByteString id) {
+        Block block = blocks.get(blocks.size() - 1);
+        int index = Lists.transform(block.getData().getDataList(), TransactionParser::id)
+                .indexOf(id);
+        return ProcessedTransaction.newBuilder()
+                .setTransactionEnvelope(Invocation.parse(block.getData().getData(index), Envelope.parser()))
+                .setValidationCode(ClaimedVerdict.of(block).codes().byteAt(index))
+                .build()
+                .toByteString();
     }
 
     @Override
@@ -67,7 +103,12 @@ final class BlockServer implements AutoCloseable {
                     .getChaincodeSpec()
                     .getInput()
                     .getArgsList();
-            ByteString answer = switch (words.get(0).toStringUtf8()) {
+            String function = words.get(0).toStringUtf8();
+            calls.add(function);
+            ByteString answer = switch (function) {
+                case "GetHistoryForKey" ->
+                    KeyChanges.newBuilder().addAllChanges(changes).build().toByteString();
+                case "GetTransactionByID" -> firstTransaction(words.get(2));
                 case "GetChainInfo" ->
                     BlockchainInfo.newBuilder().setHeight(blocks.size()).build().toByteString();
                 case "GetBlockByNumber" ->

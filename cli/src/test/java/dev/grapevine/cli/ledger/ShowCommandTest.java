@@ -27,10 +27,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
@@ -75,15 +75,7 @@ class ShowCommandTest {
     }
 
     private void commit(TxValidationCode code, ByteString... entries) {
-        Block.Builder block = Block.newBuilder();
-        block.getHeaderBuilder().setNumber(peer.blocks.size());
-        block.getDataBuilder().addAllData(List.of(entries));
-        block.getMetadataBuilder()
-                .addMetadata(ByteString.EMPTY)
-                .addMetadata(ByteString.EMPTY)
-                .addMetadata(
-                        ByteString.fromHex("%02x".formatted(code.getNumber()).repeat(entries.length)));
-        peer.blocks.add(block.build());
+        peer.commit(Collections.nCopies(entries.length, code), entries);
     }
 
     private void commitTwoBlocksOfThree() {
@@ -217,11 +209,12 @@ class ShowCommandTest {
     @Test
     void aClientsTextStaysText() {
         ByteString text = copyFromUtf8(HOSTILE);
+        String large = HOSTILE.repeat(10_000);
         TransactionDraft draft =
                 call(ChaincodeChanges.of(HOSTILE).write(HOSTILE, text).writePrivate(HOSTILE, "k", "v"), text, text);
         draft.channelHeader().setTxId(HOSTILE);
         draft.action().getChaincodeIdBuilder().setName(HOSTILE);
-        setEvent(draft, HOSTILE, text);
+        setEvent(draft, HOSTILE, copyFromUtf8(large));
         ByteString endorser = SerializedIdentity.newBuilder()
                 .setMspid(HOSTILE)
                 .setIdBytes(text)
@@ -245,13 +238,13 @@ class ShowCommandTest {
                         "/function",
                         "/arguments/0/value",
                         "/event/name",
-                        "/event/payload",
                         "/rwsets/0/writes/0/key",
                         "/rwsets/0/writes/0/value",
                         "/rwsets/1/collection"))
                 .allSatisfy(path -> assertThat(export.json().at(path).asText()).isEqualTo(HOSTILE));
+        assertThat(export.json().at("/event/payload").asText()).isEqualTo(large);
         assertThat(show("--from=1").out().lines())
-                .allSatisfy(line -> assertThat(line).matches("(1:0| ) [ -~é😀]+"))
+                .allSatisfy(line -> assertThat(line).matches("(1:0| ) [ -~é😀]++"))
                 .hasSize(13);
     }
 
@@ -322,6 +315,9 @@ class ShowCommandTest {
                 "was answered with FORBIDDEN",
                 client -> client.onNext(
                         DeliverResponse.newBuilder().setStatus(Status.FORBIDDEN).build()),
+                "was answered with SUCCESS",
+                client -> client.onNext(
+                        DeliverResponse.newBuilder().setStatus(Status.SUCCESS).build()),
                 "has sent block 1 in place of block 2",
                 client -> client.onNext(DeliverResponse.newBuilder()
                         .setBlock(peer.blocks.get(1))
