@@ -5,6 +5,7 @@ import dev.grapevine.cli.update.KnownMember.Source;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Lifetime;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.MspChange;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import java.util.EnumSet;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 
 /** Finds the identities that an update harms: each known one, and those that a change of an MSP must affect. */
 record MemberEffects(Roster roster, Outlook outlook) {
@@ -35,7 +37,8 @@ record MemberEffects(Roster roster, Outlook outlook) {
 
     private void checkMsp(Msp was, Msp msp) {
         MspId id = msp.id();
-        for (Msp.Issuer issuer : msp.issuersOf(was)) {
+        MspChange change = new MspChange(was, msp);
+        for (MspChange.Issuer issuer : change.issuers()) {
             issuer.refusal().ifPresent(why -> {
                 String identities =
                         "identities of " + id + " from the CA " + issuer.ca().subject();
@@ -47,10 +50,14 @@ record MemberEffects(Roster roster, Outlook outlook) {
                 }
             });
         }
-        msp.rolesRenamedSince(was)
+        change.ambiguousCas()
+                .forEach(ca -> outlook.harm("certificates of " + id + " that begin at " + ca.notBefore()
+                        + " or later are invalid while the CA " + ca.subject()
+                        + " has two valid certificates, because Fabric refuses a member with two chains"));
+        change.lostRoles()
                 .forEach(role -> outlook.harm("the certificates of " + id + " with the role " + role.unit()
-                        + " lose it, because the NodeOUs no longer name their OU"));
-        List<Lifetime> removed = msp.tlsRootsRemovedSince(was);
+                        + " lose it, because the NodeOUs no longer name their OU and CA"));
+        List<Lifetime> removed = change.removedTlsRoots();
         for (Lifetime ca : removed) {
             if (removed.size() == was.tlsRootPems().size()) {
                 outlook.harm("no TLS certificate of " + id + " stays trusted, because the TLS root CA " + ca.subject()
@@ -59,12 +66,21 @@ record MemberEffects(Roster roster, Outlook outlook) {
                 outlook.unchecked("whether nodes or clients of " + id + " still use the TLS root CA " + ca.subject());
             }
         }
-        if (was.ignoredCrl().isEmpty()) {
-            msp.ignoredCrl().ifPresent(crl -> outlook.harm(id + " gets " + crl));
+        change.ignoredCrl().ifPresent(crl -> outlook.harm(id + " gets " + crl));
+        if (!was.covers(msp)) {
+            noteUnknownMembers(id);
         }
-        if (!was.covers(msp)
-                && roster.members().stream().noneMatch(member -> member.mspId().equals(id))) {
+    }
+
+    private void noteUnknownMembers(MspId id) {
+        List<KnownMember> known = roster.members().stream()
+                .filter(member -> member.mspId().equals(id))
+                .toList();
+        if (known.isEmpty()) {
             outlook.unchecked("any identity of " + id + ", whose MSP changes; name some with --certificate");
+        }
+        if (known.stream().noneMatch(member -> member.hasRole(roster.after(), MSPRoleType.ADMIN))) {
+            outlook.unchecked("whether " + id + " keeps an administrator; check again once one has signed");
         }
     }
 

@@ -29,8 +29,8 @@ import org.hyperledger.fabric.protos.orderer.etcdraft.Options;
 record OrdererRules(OrdererSection before, OrdererSection after, Instant now) {
     private static final Set<String> CAPABILITIES = Set.of("V1_1", "V1_4_2", "V2_0");
     private static final String RAFT = "etcdraft";
-    private static final String BFT = "BFT";
-    private static final String REFUSED = "refused-by-orderers";
+    static final String BFT = "BFT";
+    static final String REFUSED = "refused-by-orderers";
 
     /** About the size of a header with a certificate, and a signature. */
     private static final int SIGNATURE_BYTES = 1_000;
@@ -60,9 +60,7 @@ record OrdererRules(OrdererSection before, OrdererSection after, Instant now) {
         checkSize(signed, next, outlook);
         checkMaintenance(signed.update().getWriteSet());
         if (before.consensusType().equals(BFT) || after.consensusType().equals(BFT)) {
-            if (signed.update().getWriteSet().containsGroups("Orderer")) {
-                outlook.unchecked("the BFT orderers' own rules for consenters, options and the policy BlockValidation");
-            }
+            new BftRules(before, after).check(next, outlook);
         } else if (after.consensusType().equals(RAFT)
                 && !after.consensusMetadata().isEmpty()) {
             checkRaft(outlook);

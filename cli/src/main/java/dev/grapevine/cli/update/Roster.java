@@ -5,6 +5,7 @@ import dev.grapevine.cli.update.KnownMember.Source;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.Consenter;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.MspChange;
 import dev.grapevine.crypto.policy.Demand;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.endorsement.DemandText;
@@ -107,15 +108,20 @@ record Roster(ChannelConfig before, ChannelConfig after, List<KnownMember> membe
         if (!candidates.isEmpty()) {
             return Optional.of("has no known " + noun + " that is valid as " + role);
         }
-        return isRenamed(config, id, principal) ? Optional.of("demands another OU of " + role) : Optional.empty();
+        boolean losesCa =
+                issuers(config, id).stream().anyMatch(issuer -> issuer.refusal().isPresent());
+        if (losesCa && principal.equals(SignaturePolicy.role(id.name(), MSPRoleType.ADMIN))) {
+            return Optional.of("loses the identities of a CA, and has no known administrator from another one;"
+                    + " name one with --certificate");
+        }
+        return isLostRole(config, id, principal)
+                ? Optional.of("demands another OU or CA of " + role)
+                : Optional.empty();
     }
 
     /** Whether no CA's certificates stay valid, and no certificate of a new CA is known. */
     boolean losesEverybody(ChannelConfig config, MspId id) {
-        List<Msp.Issuer> issuers = before.msps()
-                .msp(id)
-                .flatMap(was -> config.msps().msp(id).map(msp -> msp.issuersOf(was)))
-                .orElse(List.of());
+        List<MspChange.Issuer> issuers = issuers(config, id);
         return !issuers.isEmpty()
                 && issuers.stream().allMatch(issuer -> issuer.refusal().isPresent())
                 && members.stream()
@@ -123,13 +129,16 @@ record Roster(ChannelConfig before, ChannelConfig after, List<KnownMember> membe
                                 && member.fault(config).isEmpty());
     }
 
-    private boolean isRenamed(ChannelConfig config, MspId id, MSPPrincipal principal) {
-        return before
-                .msps()
-                .msp(id)
-                .flatMap(was -> config.msps().msp(id).map(msp -> msp.rolesRenamedSince(was)))
-                .orElse(List.of())
-                .stream()
+    private boolean isLostRole(ChannelConfig config, MspId id, MSPPrincipal principal) {
+        return change(config, id).map(MspChange::lostRoles).orElse(List.of()).stream()
                 .anyMatch(role -> principal.equals(SignaturePolicy.role(id.name(), MSPRoleType.valueOf(role.name()))));
+    }
+
+    private List<MspChange.Issuer> issuers(ChannelConfig config, MspId id) {
+        return change(config, id).map(MspChange::issuers).orElse(List.of());
+    }
+
+    private Optional<MspChange> change(ChannelConfig config, MspId id) {
+        return before.msps().msp(id).flatMap(was -> config.msps().msp(id).map(msp -> new MspChange(was, msp)));
     }
 }

@@ -4,138 +4,25 @@ import static dev.grapevine.crypto.generate.ConfigEdits.all;
 import static dev.grapevine.crypto.generate.ConfigEdits.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.config.SignedUpdate;
-import dev.grapevine.crypto.generate.ChangingOrganisation;
-import dev.grapevine.crypto.generate.ChannelProfile;
-import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.ConfigEdits;
-import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.generate.IssuedCertificate;
-import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.generate.SignedEnvelope;
-import dev.grapevine.crypto.msp.NodeRole;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
-import org.hyperledger.fabric.protos.orderer.etcdraft.ConfigMetadata;
-import org.hyperledger.fabric.protos.orderer.etcdraft.Consenter;
-import org.hyperledger.fabric.protos.orderer.etcdraft.Options;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The command with a channel of two organisations, whose configuration is in a file. */
+/** Signatures, policies, refusals and input. */
 @Tag("slow")
-class CheckUpdateCommandTest {
-    private static final ChangingOrganisation ORG1 = new ChangingOrganisation("Org1");
-    private static final ChangingOrganisation ORG2 = new ChangingOrganisation("Org2");
-    private static final ChangingOrganisation ORG3 = new ChangingOrganisation("Org3");
-    private static final ChangingOrganisation ORDERERS = new ChangingOrganisation("Orderer");
-    private static final SigningIdentity ADMIN1 = ORG1.signer(ORG1.admin());
-    private static final SigningIdentity ADMIN2 = ORG2.signer(ORG2.admin());
-    private static final Block GENESIS = genesis();
-
-    @TempDir
-    private Path folder;
-
-    private Block block = GENESIS;
-    private final List<String> options = new ArrayList<>();
-
-    private static Block genesis() {
-        ConfigMetadata raft = ConfigMetadata.newBuilder()
-                .addConsenters(consenter(ORDERERS, "orderer0"))
-                .setOptions(Options.newBuilder()
-                        .setTickInterval("500ms")
-                        .setElectionTick(10)
-                        .setHeartbeatTick(1)
-                        .setMaxInflightBlocks(5))
-                .build();
-        return GenesisBlock.of(ChannelProfile.of(
-                        new ChannelId("trade"),
-                        List.of(ORG1.profile(), ORG2.profile()),
-                        List.of(ChannelProfile.Organisation.ofOrderers(
-                                "OrdererOrg", ORDERERS.profile().msp(), "orderer0:7050")),
-                        Instant.EPOCH)
-                .withConsensusMetadata(raft.toByteString()));
-    }
-
-    private static Consenter consenter(ChangingOrganisation issuer, String host) {
-        ByteString pem =
-                issuer.material().tlsAuthority().issueTls(host, List.of(host)).pem();
-        return Consenter.newBuilder()
-                .setHost(host)
-                .setPort(7050)
-                .setClientTlsCert(pem)
-                .setServerTlsCert(pem)
-                .build();
-    }
-
-    private ConfigChange change(UnaryOperator<ConfigGroup> edit) {
-        ChannelConfig config =
-                ChannelConfig.ofBlock(block, SignatureProvider.bouncyCastle()).value();
-        return ConfigChange.between(config, edit.apply(config.message().getChannelGroup()));
-    }
-
-    private void commit(UnaryOperator<ConfigGroup> edit) {
-        Envelope transaction = change(edit).transaction(ORDERERS.signer(ORDERERS.peer()), List.of(ADMIN1, ADMIN2));
-        block = block.toBuilder()
-                .setData(BlockData.newBuilder().addData(transaction.toByteString()))
-                .build();
-    }
-
-    private ByteString unsigned(UnaryOperator<ConfigGroup> edit) {
-        return SignedUpdate.read(change(edit).signedBy(List.of(ADMIN1)))
-                .value()
-                .update()
-                .toByteString();
-    }
-
-    private ByteString signed(UnaryOperator<ConfigGroup> edit, SigningIdentity... signers) {
-        return change(edit).signedBy(List.of(signers)).toByteString();
-    }
-
-    private void name(ChangingOrganisation organisation, IssuedCertificate member) throws IOException {
-        Path file = Files.write(
-                folder.resolve(options.size() + ".pem"), member.pem().toByteArray());
-        options.add("--certificate=" + organisation.mspId() + "=" + file);
-    }
-
-    private CommandRun check(ByteString update, String... more) throws IOException {
-        Path file = Files.write(folder.resolve("update.pb"), update.toByteArray());
-        Path config = Files.write(folder.resolve("config.block"), block.toByteArray());
-        List<String> command = List.of("channel", "check-update", file.toString(), "--config-block=" + config);
-        return CommandRun.of(
-                Stream.of(command, options, List.of(more)).flatMap(List::stream).toArray(String[]::new));
-    }
-
-    private String assertResult(String result, ByteString update) throws IOException {
-        CommandRun run = check(update);
-        assertThat(run.out().lines().reduce((first, last) -> last).orElse(run.err()))
-                .as(run.out())
-                .startsWith(result);
-        assertThat(run.exitCode()).isEqualTo(result.equals("OK") ? 0 : 1);
-        return run.out();
-    }
-
+class CheckUpdateCommandTest extends CheckedChannel {
     @Test
     void showsANewOrganisationAndTheSignaturesThatItNeeds() throws IOException {
         assertThat(assertResult("OK", unsigned(ORG3.joins())))
@@ -177,68 +64,6 @@ class CheckUpdateCommandTest {
     }
 
     @Test
-    void seesWithoutAnyCertificateThatARenewedRootLocksTheChannel() throws IOException {
-        ByteString update = unsigned(ORG2.trusts(ORG2.renewedRoot(Duration.ofDays(29))));
-
-        assertThat(assertResult("HARMFUL", update))
-                .contains(
-                        "all identities of Org2MSP",
-                        "a renewed CA certificate begins only at",
-                        "The channel is LOCKED");
-        JsonNode json = check(update, "--json").json();
-        assertThat(json.get("result").asText()).isEqualTo("harmful");
-        assertThat(json.get("changeable").asBoolean()).isFalse();
-        assertThat(json.at("/missing_signatures/0/needs").asText()).isEqualTo("'Org2MSP.admin'");
-    }
-
-    @Test
-    void tellsAFrozenOrganisationFromALockedChannel() throws IOException {
-        commit(ORG3.joins());
-        UnaryOperator<ConfigGroup> replacement = ORG3.trusts(ORG3.nextCa().own().pem());
-
-        assertThat(assertResult("HARMFUL", unsigned(replacement)))
-                .contains("nobody can change /Channel/Application/Org3 and", "The channel can still be changed");
-        commit(replacement);
-        assertResult("OK", unsigned(ConfigEdits.batchCount(20)));
-    }
-
-    @Test
-    void letsACaBeRemovedOnceItsMembersHaveMoved() throws IOException {
-        ByteString next = ORG2.nextCa().own().pem();
-        assertResult("OK", signed(ORG2.trusts(ORG2.root(), next), ADMIN2));
-        commit(ORG2.trusts(ORG2.root(), next));
-        SigningIdentity newAdmin = ORG2.signer(ORG2.nextCa().issueIdentity("Admin2", NodeRole.ADMIN));
-
-        assertThat(assertResult("HARMFUL", signed(ORG2.trusts(next), ADMIN2))).contains("LOCKED");
-        assertThat(assertResult("OK", signed(ORG2.trusts(next), newAdmin)))
-                .contains("whether further identities of Org2MSP");
-        name(ORG2, ORG2.peer());
-        assertThat(assertResult("HARMFUL", signed(ORG2.trusts(next), newAdmin)))
-                .contains("peer0.org2.example of Org2MSP becomes invalid", "The channel can still be changed");
-    }
-
-    private void assertHarm(String text, UnaryOperator<ConfigGroup> edit) throws IOException {
-        assertThat(assertResult("HARMFUL", unsigned(edit))).contains(text);
-    }
-
-    @Test
-    void findsChangesOfAnMspThatHarmItsMembers() throws IOException {
-        ByteString crl = Revocation.unattributed(ORG2.material().authority());
-        ByteString below =
-                ORG2.material().authority().intermediate("org2", "ica").own().pem();
-        ByteString other = ORG2.nextCa().own().pem();
-
-        assertHarm("no readable authority key identifier", ConfigEdits.revocations("Org2", crl));
-        assertHarm("gets an intermediate CA", ORG2.editsMsp(msp -> msp.addIntermediateCerts(below)));
-        assertHarm("no TLS certificate of Org2MSP stays trusted", ORG2.editsMsp(msp -> msp.setTlsRootCerts(0, other)));
-        assertHarm(
-                "LOCKED",
-                ORG2.editsMsp(msp -> msp.getFabricNodeOusBuilder()
-                        .getAdminOuIdentifierBuilder()
-                        .setOrganizationalUnitIdentifier("boss")));
-    }
-
-    @Test
     void findsPoliciesAndLimitsThatStopTheChannel() throws IOException {
         assertHarm("Org2MSP has no policy Endorsement", ORG2.edits(ConfigEdits.withoutPolicy("Endorsement")));
         assertHarm("supports the application capability V9_0", ConfigEdits.applicationCapability("V9_0"));
@@ -248,10 +73,6 @@ class CheckUpdateCommandTest {
         assertHarm(
                 "no further update: an orderer must sign",
                 ConfigEdits.policy("Writers", "Org1MSP", MSPRoleType.MEMBER));
-    }
-
-    private void assertRefused(String text, UnaryOperator<ConfigGroup> edit) throws IOException {
-        assertThat(assertResult("INVALID", unsigned(edit))).contains(text);
     }
 
     @Test

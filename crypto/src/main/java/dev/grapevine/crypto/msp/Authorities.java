@@ -121,10 +121,23 @@ final class Authorities {
 
     /** Finds a CA with the name and key of another one, of which it may be a renewal. */
     Optional<Certificate> counterpart(Certificate other) {
+        return counterparts(other).min(Comparator.comparing(Certificate::notBefore));
+    }
+
+    private Stream<Certificate> counterparts(Certificate other) {
         return all().stream()
+                .distinct()
                 .filter(ca -> ca.subject().equals(other.subject())
-                        && ca.publicKeyInfo().equals(other.publicKeyInfo()))
-                .min(Comparator.comparing(Certificate::notBefore));
+                        && ca.publicKeyInfo().equals(other.publicKeyInfo()));
+    }
+
+    /** Whether two certificates of this CA are valid when the given one begins, which gives its members two chains. */
+    boolean isAmbiguous(Certificate ca) {
+        return counterparts(ca)
+                        .filter(each -> !each.notBefore().isAfter(ca.notBefore())
+                                && each.notAfter().isAfter(ca.notBefore()))
+                        .count()
+                > 1;
     }
 
     /**
@@ -139,6 +152,7 @@ final class Authorities {
                 !internalNodes.contains(same),
                 "inner-authority",
                 "that CA gets an intermediate CA, and a CA with CAs below it cannot have members");
+        RefusedException.require(!isAmbiguous(issuer), "ambiguous-chain", "the MSP has two certificates of that CA");
         List<Certificate> chain = chains.onlyChain(same);
         RefusedException.require(
                 !start(chain).isAfter(start(earlier.chains.onlyChain(issuer))),

@@ -6,6 +6,7 @@ import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.msp.Asn1Reader.AlgorithmId;
 import dev.grapevine.crypto.sign.BouncyCastle;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.crypto.sign.Ed25519Verifier;

@@ -124,50 +124,14 @@ public final class Msp {
 
     /** Describes the first CRL that revokes nobody, because none of the CAs has signed it. */
     public Optional<String> ignoredCrl() {
-        return authorities.revocations().stream()
+        return ignoredCrl(authorities.revocations());
+    }
+
+    Optional<String> ignoredCrl(List<RevocationList> lists) {
+        return lists.stream()
                 .flatMap(list -> list.whyIgnored(cas()).stream())
                 .findFirst()
                 .map(why -> "a CRL that revokes nobody, because " + why);
-    }
-
-    /**
-     * A CA that has issued members' certificates under an earlier configuration.
-     *
-     * @param refusal why these certificates are no longer accepted; empty if they are
-     */
-    public record Issuer(Lifetime ca, Optional<String> refusal) {}
-
-    /** Tells from the CAs alone what becomes of the members of an earlier MSP. */
-    public List<Issuer> issuersOf(Msp earlier) {
-        return earlier.authorities.issuers().stream()
-                .filter(ca -> earlier.refusalOfMembers(earlier, ca).isEmpty())
-                .map(ca -> new Issuer(Lifetime.of(ca), refusalOfMembers(earlier, ca)))
-                .toList();
-    }
-
-    private Optional<String> refusalOfMembers(Msp earlier, Certificate issuer) {
-        Verdict<ByteString> certifiers = Verdict.of(() -> authorities.certifiersOfMembers(earlier.authorities, issuer));
-        if (!certifiers.isAccepted()) {
-            return Optional.of(certifiers.rejection().detail());
-        }
-        return rules.nodeOus().admits(certifiers.value())
-                ? Optional.empty()
-                : Optional.of("the NodeOUs name another CA");
-    }
-
-    /** Returns the roles that an earlier MSP's members lose, because the NodeOUs demand another OU for them. */
-    public List<NodeRole> rolesRenamedSince(Msp earlier) {
-        return Stream.of(NodeRole.values())
-                .filter(role -> rules.nodeOus().renames(earlier.rules.nodeOus(), role))
-                .toList();
-    }
-
-    /** Returns the TLS root CAs of an earlier MSP that this one lacks, also in a renewed form. */
-    public List<Lifetime> tlsRootsRemovedSince(Msp earlier) {
-        return earlier.tls.roots().stream()
-                .filter(ca -> tls.counterpart(ca).isEmpty())
-                .map(Lifetime::of)
-                .toList();
     }
 
     /** Returns the certificates of the listed administrators in PEM. */
@@ -175,7 +139,19 @@ public final class Msp {
         return config.getAdminsList();
     }
 
-    private List<Certificate> cas() {
+    Authorities authorities() {
+        return authorities;
+    }
+
+    Authorities tls() {
+        return tls;
+    }
+
+    Rules rules() {
+        return rules;
+    }
+
+    List<Certificate> cas() {
         return Stream.concat(authorities.all().stream(), tls.all().stream()).toList();
     }
 

@@ -90,10 +90,13 @@ record NodeOus(boolean enforced, Map<NodeRole, OrganizationalUnit> units) {
 
     /** Whether the members of a CA can have a role. */
     boolean admits(ByteString certifiers) {
-        return !enforced
-                || units.values().stream()
-                        .anyMatch(unit ->
-                                unit.certifiers().isEmpty() || unit.certifiers().equals(certifiers));
+        return !enforced || units.keySet().stream().anyMatch(role -> admits(certifiers, role));
+    }
+
+    /** Whether the members of a CA can have this role. */
+    boolean admits(ByteString certifiers, NodeRole role) {
+        OrganizationalUnit unit = units.get(role);
+        return unit != null && (unit.certifiers().isEmpty() || unit.certifiers().equals(certifiers));
     }
 
     /** Whether a role has another OU than it had earlier. */

@@ -9,6 +9,7 @@ import static dev.grapevine.crypto.sign.DerCursor.SET;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.msp.Asn1Reader.AlgorithmId;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.crypto.sign.EcdsaSignature;

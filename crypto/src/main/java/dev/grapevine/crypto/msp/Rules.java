@@ -94,6 +94,13 @@ final class Rules {
         return nodeOus;
     }
 
+    /** Whether the required OUs and the NodeOUs let a CA have members. */
+    boolean admits(ByteString certifiers) {
+        return nodeOus.admits(certifiers)
+                && (requiredUnits.isEmpty()
+                        || requiredUnits.values().stream().anyMatch(cas -> cas.contains(certifiers)));
+    }
+
     boolean isExplicitAdmin(Certificate certificate) {
         return admins.contains(certificate);
     }

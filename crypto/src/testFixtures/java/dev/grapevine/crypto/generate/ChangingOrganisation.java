@@ -8,6 +8,7 @@ import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,9 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.FabricOUIdentifier;
@@ -128,6 +132,15 @@ public final class ChangingOrganisation {
                 .authority()
                 .issue()
                 .pem();
+    }
+
+    /** Returns the root CA's certificate as a tool renews it that computes the subject key identifier in another way. */
+    public ByteString rootWithAnotherKeyIdentifier() throws IOException {
+        IssuedCertificate old = material.authority().own();
+        X509v3CertificateBuilder renewed = new X509v3CertificateBuilder(old.holder())
+                .replaceExtension(
+                        Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(new byte[] {1, 2, 3}));
+        return new IssuedCertificate(renewed.build(new DeterministicSigner(old.key())), old.key()).pem();
     }
 
     public UnaryOperator<ConfigGroup> revokes(IssuedCertificate certificate) {

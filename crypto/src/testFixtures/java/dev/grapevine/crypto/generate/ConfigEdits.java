@@ -17,6 +17,7 @@ import org.hyperledger.fabric.protos.common.ImplicitMetaPolicy;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.common.OrdererAddresses;
 import org.hyperledger.fabric.protos.common.Policy;
+import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.orderer.BatchSize;
@@ -180,10 +181,13 @@ public final class ConfigEdits {
 
     /** Sets a policy of a group to the signature of one role. */
     public static UnaryOperator<ConfigGroup> policy(String name, String mspId, MSPRoleType role) {
+        return policy(name, SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(mspId, role))));
+    }
+
+    public static UnaryOperator<ConfigGroup> policy(String name, SignaturePolicyEnvelope signatures) {
         Policy policy = Policy.newBuilder()
                 .setType(Policy.PolicyType.SIGNATURE_VALUE)
-                .setValue(SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(mspId, role)))
-                        .toByteString())
+                .setValue(signatures.toByteString())
                 .build();
         return group -> group.toBuilder()
                 .putPolicies(
