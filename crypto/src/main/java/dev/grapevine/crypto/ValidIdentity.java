@@ -2,7 +2,7 @@ package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.msp.Identity.ClaimedCertificate;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.api.PublicApi;
@@ -22,10 +22,10 @@ public record ValidIdentity(PkiId pkiId, MspId mspId, ByteString serialized, Ins
     /** Returns the certificate's common name, or the first digits of the PKI-ID if it has none. */
     public String commonName() {
         try {
-            PemText certificate = new PemText(
-                    pkiId.toString(), SerializedIdentity.parseFrom(serialized).getIdBytes());
-            String subject =
-                    certificate.certificates().get(0).getSubjectX500Principal().getName();
+            String subject = ClaimedCertificate.of(
+                            SerializedIdentity.parseFrom(serialized).getIdBytes())
+                    .subject()
+                    .getName();
             return new LdapName(subject)
                     .getRdns().stream()
                             .filter(part -> part.getType().equalsIgnoreCase("CN"))
