@@ -125,7 +125,14 @@ final class NodeAssembly<P extends NodeParts> {
         // The port is taken at once; whoever calls has to wait until there is something to answer with.
         admission.hold();
         GossipServer server = GossipServer.start(
-                options.listenAddress(), parts.listenSetting(), resources, transport, admission, services, meters);
+                options.listenAddress(),
+                parts.listenSetting(),
+                resources.netty().group(),
+                resources.services(),
+                transport,
+                admission,
+                services,
+                meters);
         life.atEnd(server::stop);
         hasOpenedPort = true;
         parts.open();

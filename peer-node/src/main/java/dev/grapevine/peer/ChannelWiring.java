@@ -50,7 +50,8 @@ record ChannelWiring(
         try {
             disagreements = StoredForks.report(
                     ledgers, channel, options.nodeOptions().identity().mspId());
-            ledger = ledgers.open(channel, loop, validation.with(Erasures.oldCopies(options, channel, others)));
+            ledger =
+                    ledgers.open(channel, loop, validation.with(Erasures.oldCopies(options.loaded(), channel, others)));
         } catch (RuntimeException e) {
             return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));
         }

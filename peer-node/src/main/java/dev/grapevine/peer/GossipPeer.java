@@ -111,7 +111,7 @@ public final class GossipPeer extends ChannelMember {
                 meters,
                 (runtime, replication) ->
                         new PeerParts(options, resources, meters, runtime, replication, decorator, setup));
-        node.prepareWith(new BackupSetup(options));
+        node.prepareWith(new BackupSetup(options.loaded()));
         return new GossipPeer(node);
     }
 

@@ -74,7 +74,8 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
     }
 
     Takeover takeover() {
-        return new Takeover(options.nodeOptions().storage(), options.snapshots(), ledgers, wiring.validation());
+        return new Takeover(
+                options.nodeOptions().storage(), options.loaded().snapshots(), ledgers, wiring.validation());
     }
 
     /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */

@@ -7,7 +7,6 @@ import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.TlsLayout;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
-import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.ConfigurationException;
@@ -17,7 +16,7 @@ import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.LaunchReader;
-import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.PeerReader;
 import dev.grapevine.proto.MspId;
@@ -37,7 +36,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 
 /**
  * The identity and the settings of a peer, from which {@link GossipPeer#create} creates it. Begin with {@link #read} or
@@ -269,16 +267,9 @@ public final class PeerOptions {
         return settings.get(key);
     }
 
-    /** Returns the directory for snapshots of ledgers. */
     @Internal
-    public Path snapshots() {
-        return LedgerSettings.snapshots(node.storage(), settings);
-    }
-
-    /** Returns the settings with which the peer's ledgers validate blocks. */
-    @Internal
-    public ValidationSettings validation(Executor workers) {
-        return LedgerSettings.validation(node.identity().mspId(), settings, node.provider(), workers);
+    public LoadedOptions loaded() {
+        return new LoadedOptions(node, settings);
     }
 
     /** Lists the keys that differ from their defaults, and hides secrets. */

@@ -97,7 +97,10 @@ final class PeerParts implements ChannelParts {
         Optional<ArchiveAccess> archive = ArchiveStores.open(options.settings()).map(ArchiveAccess::of);
         archive.ifPresent(opened -> runtime.atEnd(opened::close));
         LedgerDirectory ledgers = LedgerDirectory.open(
-                LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), archive, meters);
+                LedgerFile.rootIn(options.nodeOptions().storage()),
+                options.loaded().snapshots(),
+                archive,
+                meters);
         runtime.atEnd(ledgers::close);
         replication = gossipService.get();
         PeerNode node = replication.node();
@@ -108,7 +111,7 @@ final class PeerParts implements ChannelParts {
         resources.clientObserver().ifPresent(observer -> access.onRefusedIdentity(observer::identityRefused));
         ChannelWiring wiring = new ChannelWiring(
                 ledgers,
-                options.validation(resources.workers()),
+                options.loaded().validation(resources.workers()),
                 replication,
                 options,
                 access,
@@ -127,7 +130,13 @@ final class PeerParts implements ChannelParts {
                 runtime.loop(),
                 resources.control());
         setup = new PeerSetup(
-                options, remaining, channels.open(), channels.takeover(), channels, packages, resources.control());
+                options.loaded(),
+                remaining,
+                channels.open(),
+                channels.takeover(),
+                channels,
+                packages,
+                resources.control());
         readiness = new ReadinessWatch(
                 node,
                 options.get(ServiceKeys.READINESS_IGNORE_CHANNELS),
@@ -139,7 +148,7 @@ final class PeerParts implements ChannelParts {
                 options, runtime.loop(), resources.services(), replication, channels.open(), chaincodes);
         LoopReports reports = new LoopReports(
                 node, runtime.calls(), options.nodeOptions().identity().mspId());
-        maintenance = new Maintenance(options, ledgers, channels, reports, reports::addressesOfPeers, meters);
+        maintenance = new Maintenance(options.loaded(), ledgers, channels, reports, reports::addressesOfPeers, meters);
         operations = new LedgerOperations(maintenance, resources.control());
         runtime.atEnd(operations::close);
         admin = new LocalAdmin(

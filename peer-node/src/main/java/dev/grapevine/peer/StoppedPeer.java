@@ -68,7 +68,7 @@ public final class StoppedPeer {
      * @throws IOException if a peer or another command is using the directory, or the operation fails
      */
     public static void change(PeerOptions options, Operation operation) throws IOException {
-        whileLocked(StoppedLedgers.Settings.of(options), stopped -> run(operation, stopped));
+        whileLocked(StoppedLedgers.Settings.of(options.loaded()), stopped -> run(operation, stopped));
     }
 
     /** The same without the peer's identity, which no operation needs: as in Fabric, the commands work in a shell that is set up for a client. */
@@ -82,7 +82,8 @@ public final class StoppedPeer {
     public static RepairResult repair(PeerOptions options, RepairRequest request, Progress progress)
             throws IOException {
         return whileLocked(
-                StoppedLedgers.Settings.of(options), stopped -> Repairs.ofStopped(stopped, options, request, progress));
+                StoppedLedgers.Settings.of(options.loaded()),
+                stopped -> Repairs.ofStopped(stopped, options.loaded(), request, progress));
     }
 
     private static <T> T whileLocked(StoppedLedgers.Settings settings, StoppedLedgers.Work<T> work) throws IOException {

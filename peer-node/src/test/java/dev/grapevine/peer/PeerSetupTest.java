@@ -345,7 +345,7 @@ class PeerSetupTest {
         try (GossipPeer peer = ready(network.start(options(0)))) {
             peer.admin().snapshot(CHANNEL).join();
         }
-        return options(0).snapshots();
+        return options(0).loaded().snapshots();
     }
 
     @Test

@@ -37,7 +37,7 @@ class SnapshotPeerTest {
 
             takeSnapshot(network, first, 2);
             network.submit("second");
-            Path snapshot = options.snapshots().resolve("completed/mychannel/2");
+            Path snapshot = options.loaded().snapshots().resolve("completed/mychannel/2");
             eventually(() -> assertThat(snapshot).isDirectory());
 
             PeerOptions ofOther = network.options(1, TestNetwork.freeAddress(), first);

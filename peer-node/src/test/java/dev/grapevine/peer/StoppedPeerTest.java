@@ -153,8 +153,8 @@ class StoppedPeerTest {
         takeOverAndFlush();
         try (GossipPeer peer = start()) {
             AtomicReference<Instant> now = new AtomicReference<>(Instant.now().plus(Duration.ofDays(6)));
-            PeerVerification schedule =
-                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get);
+            PeerVerification schedule = new PeerVerification(
+                    peer.parts().channels().open(), options().loaded(), meters, now::get);
             Files.delete(file(LAB, "history"));
 
             schedule.verifyDue();
@@ -180,14 +180,15 @@ class StoppedPeerTest {
             return now.updateAndGet(time -> time.plusSeconds(60));
         };
         try (GossipPeer peer = start()) {
-            new PeerVerification(peer.parts().channels().open(), options(), meters, failingAtBlock20).verifyDue();
+            new PeerVerification(peer.parts().channels().open(), options().loaded(), meters, failingAtBlock20)
+                    .verifyDue();
         }
         assertThat(verified).hasContent("\nfile=0 block=20");
 
         try (GossipPeer peer = start()) {
             Files.delete(file(LAB, "history"));
-            PeerVerification schedule =
-                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get);
+            PeerVerification schedule = new PeerVerification(
+                    peer.parts().channels().open(), options().loaded(), meters, now::get);
 
             schedule.verifyDue();
             assertThat(verified).hasContent(now.get().toString());
@@ -209,8 +210,8 @@ class StoppedPeerTest {
         change(peer -> peer.rollback("lab", 29));
 
         try (GossipPeer peer = start()) {
-            PeerVerification schedule =
-                    new PeerVerification(peer.parts().channels().open(), options(), meters, Instant::now);
+            PeerVerification schedule = new PeerVerification(
+                    peer.parts().channels().open(), options().loaded(), meters, Instant::now);
             schedule.verifyDue();
             assertThat(verified).doesNotExist();
 
@@ -227,8 +228,8 @@ class StoppedPeerTest {
     void aPassingFaultIsForgottenAtTheNextLookWhileRealDamageIsCheckedOnlyOnce() throws IOException {
         takeOverAndFlush();
         try (GossipPeer peer = start()) {
-            PeerVerification schedule =
-                    new PeerVerification(peer.parts().channels().open(), options(), meters, Instant::now);
+            PeerVerification schedule = new PeerVerification(
+                    peer.parts().channels().open(), options().loaded(), meters, Instant::now);
             Files.delete(file(LAB, "history"));
             ledger(peer, LAB).markDamaged("a table is missing");
             ledger(peer, OTHER).markDamaged("Input/output error");

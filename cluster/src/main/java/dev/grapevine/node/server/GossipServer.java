@@ -2,7 +2,6 @@ package dev.grapevine.node.server;
 
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.comm.grpc.admission.Admission;
-import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import io.grpc.BindableService;
@@ -11,10 +10,12 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -48,7 +49,8 @@ public final class GossipServer {
     public static GossipServer start(
             String listenAddress,
             String setting,
-            NodeResources resources,
+            EventLoopGroup network,
+            Executor executor,
             GrpcTransport transport,
             Admission admission,
             List<ServerServiceDefinition> services,
@@ -57,10 +59,10 @@ public final class GossipServer {
         InetSocketAddress address =
                 Endpoint.parseListening(listenAddress).value().toListen();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
-                .bossEventLoopGroup(resources.netty().group())
-                .workerEventLoopGroup(resources.netty().group());
+                .bossEventLoopGroup(network)
+                .workerEventLoopGroup(network);
         admission.reportTo(meters);
-        transport.configure(builder, resources.services(), admission);
+        transport.configure(builder, executor, admission);
         List<ServerServiceDefinition> all =
                 Stream.concat(Stream.of(transport.service()), services.stream()).toList();
         builder.addServices(all);

@@ -8,7 +8,7 @@ import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.node.NodeOptions;
-import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
@@ -50,7 +50,7 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 100 << 20;
     private static final long TIMEOUT_SECONDS = 30;
 
-    private final PeerOptions options;
+    private final LoadedOptions options;
     private final List<String> members;
     private final NetworkTrust trust;
     private final SecureRandom random = new SecureRandom();
@@ -62,7 +62,7 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
     private record Node(String address, List<ByteString> tlsRoots, boolean isOrderer) {}
 
     /** Also asks {@code members}, which are the addresses of the channel's peers that gossip knows. */
-    DeliveredBlocks(PeerOptions options, List<String> members) {
+    DeliveredBlocks(LoadedOptions options, List<String> members) {
         this.options = options;
         this.members = members;
         this.trust = new NetworkTrust(options.nodeOptions().msp());

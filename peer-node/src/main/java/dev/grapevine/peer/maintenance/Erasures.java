@@ -8,8 +8,8 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
 import dev.grapevine.ledger.takeover.GoPeerErasure;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -36,7 +36,7 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
     private static final long REPORT_MILLIS = 200;
 
     /** Returns the files beside a channel's ledger that its erasures must reach. */
-    public static OldCopies oldCopies(PeerOptions options, ChannelId channel, ServedChannels channels) {
+    public static OldCopies oldCopies(LoadedOptions options, ChannelId channel, ServedChannels channels) {
         Path data = options.nodeOptions().storage();
         UnfinishedBackup backup =
                 new UnfinishedBackup(data, new BackupDirectory(LedgerSettings.backups(data, options.settings())));

@@ -2,8 +2,8 @@ package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
@@ -33,7 +33,7 @@ public final class Maintenance implements LedgerOperations.Work {
 
     /** @param members returns the addresses of the peers that a repair asks for a channel's blocks */
     public Maintenance(
-            PeerOptions options,
+            LoadedOptions options,
             LedgerDirectory ledgers,
             RunningChannels running,
             ChannelReports reports,

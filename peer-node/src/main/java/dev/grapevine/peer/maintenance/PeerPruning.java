@@ -7,7 +7,7 @@ import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.rocks.LedgerFile;
-import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
@@ -47,7 +47,7 @@ public final class PeerPruning {
     /** The last failure of each channel, so that it is logged once. */
     private final Map<ChannelId, String> failures = new ConcurrentHashMap<>();
 
-    PeerPruning(ServedChannels channels, PeerOptions options) {
+    PeerPruning(ServedChannels channels, LoadedOptions options) {
         this.channels = channels;
         this.retainedBlocks = options.get(LedgerKeys.RETENTION_BLOCKS);
         this.managed = List.of(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots());

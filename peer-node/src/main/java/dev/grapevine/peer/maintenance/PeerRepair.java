@@ -13,7 +13,7 @@ import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Replacement;
-import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.MissingPrivateData;
@@ -32,7 +32,7 @@ import java.util.function.Function;
 
 /** Repairs the ledgers of a running peer. A damaged channel is closed meanwhile, and the others go on. */
 record PeerRepair(
-        PeerOptions options,
+        LoadedOptions options,
         LedgerDirectory ledgers,
         RunningChannels channels,
         ChannelReports reports,

@@ -10,7 +10,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.LedgerFile;
-import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Meters;
@@ -56,14 +56,14 @@ public final class PeerVerification {
 
     private final ServedChannels channels;
     private final Path data;
-    private final PeerOptions options;
+    private final LoadedOptions options;
     private final Meters meters;
     private final Supplier<Instant> clock;
 
     /** The channels whose last check has found damage. */
     private final Set<ChannelId> confirmed = ConcurrentHashMap.newKeySet();
 
-    public PeerVerification(ServedChannels channels, PeerOptions options, Meters meters, Supplier<Instant> clock) {
+    public PeerVerification(ServedChannels channels, LoadedOptions options, Meters meters, Supplier<Instant> clock) {
         this.channels = channels;
         this.data = options.nodeOptions().storage();
         this.options = options;

@@ -10,9 +10,9 @@ import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.Replacement;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -44,7 +44,8 @@ public final class Repairs {
 
     /** Repairs the ledgers of a peer that is not running. It fetches blocks, but private data comes only when the peer runs again. */
     public static RepairResult ofStopped(
-            StoppedLedgers stopped, PeerOptions options, RepairRequest request, Progress progress) throws IOException {
+            StoppedLedgers stopped, LoadedOptions options, RepairRequest request, Progress progress)
+            throws IOException {
         stopped.lock().claim();
         LedgerDirectory ledgers = stopped.ledgers();
         return each(options, ledgers, request, channel -> {
@@ -54,7 +55,7 @@ public final class Repairs {
     }
 
     /** A channel that cannot be repaired does not keep the others from it. */
-    static RepairResult each(PeerOptions options, LedgerDirectory ledgers, RepairRequest request, Step step)
+    static RepairResult each(LoadedOptions options, LedgerDirectory ledgers, RepairRequest request, Step step)
             throws IOException {
         if (!request.hasChannel() && request.getBeginningCase() != RepairRequest.BeginningCase.BEGINNING_NOT_SET) {
             throw new IllegalArgumentException("a repair from a snapshot or a backup needs a channel");
@@ -81,7 +82,7 @@ public final class Repairs {
 
     /** Repairs a ledger that is not open. {@code members} are addresses of peers to ask for blocks. */
     static RepairOutcome closed(
-            PeerOptions options,
+            LoadedOptions options,
             LedgerDirectory ledgers,
             ChannelId channel,
             RepairRequest request,
@@ -107,7 +108,7 @@ public final class Repairs {
         }
     }
 
-    static Beginning beginning(PeerOptions options, LedgerDirectory ledgers, ChannelId channel, RepairRequest request)
+    static Beginning beginning(LoadedOptions options, LedgerDirectory ledgers, ChannelId channel, RepairRequest request)
             throws IOException {
         return switch (request.getBeginningCase()) {
             case SNAPSHOT -> Beginning.snapshot(channel, Path.of(request.getSnapshot()));

@@ -11,8 +11,8 @@ import dev.grapevine.ledger.takeover.HandBack;
 import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.setup.SetupMarks;
 import dev.grapevine.proto.ChannelId;
@@ -47,7 +47,7 @@ public record StoppedLedgers(
 
     /** A peer's settings without its identity. */
     public record Settings(Path directory, MspId organisation, SettingValues values) {
-        public static Settings of(PeerOptions options) {
+        public static Settings of(LoadedOptions options) {
             return new Settings(
                     options.nodeOptions().storage(),
                     options.nodeOptions().identity().mspId(),

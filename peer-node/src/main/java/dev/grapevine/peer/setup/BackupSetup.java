@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.BackupSeed;
 import dev.grapevine.node.NodeRuntime;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Fills an empty data directory from {@code peer.setup.backup}. */
-public record BackupSetup(PeerOptions options) implements NodeRuntime.Preparation {
+public record BackupSetup(LoadedOptions options) implements NodeRuntime.Preparation {
     private static final Logger log = LoggerFactory.getLogger(BackupSetup.class);
 
     @Override

@@ -2,7 +2,7 @@ package dev.grapevine.peer.setup;
 
 import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.takeover.Takeover;
-import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
@@ -34,7 +34,7 @@ final class ChannelSetup {
     private static final Logger log = LoggerFactory.getLogger(ChannelSetup.class);
     private static final Duration RETRY = Duration.ofSeconds(10);
 
-    private final PeerOptions options;
+    private final LoadedOptions options;
     private final ServedChannels open;
     private final Takeover takeover;
     private final ChannelAdministration joining;
@@ -48,7 +48,7 @@ final class ChannelSetup {
     }
 
     ChannelSetup(
-            PeerOptions options,
+            LoadedOptions options,
             ServedChannels open,
             Takeover takeover,
             ChannelAdministration joining,

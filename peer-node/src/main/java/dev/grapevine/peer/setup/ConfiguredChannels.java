@@ -1,7 +1,7 @@
 package dev.grapevine.peer.setup;
 
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
-import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.settings.ServiceKeys;
@@ -36,7 +36,7 @@ final class ConfiguredChannels {
         void read(Path path) throws IOException;
     }
 
-    ConfiguredChannels(PeerOptions options) {
+    ConfiguredChannels(LoadedOptions options) {
         each(
                 options.get(ServiceKeys.SETUP_CHANNELS),
                 blockFailures,

@@ -1,7 +1,7 @@
 package dev.grapevine.peer.setup;
 
 import dev.grapevine.ledger.takeover.Takeover;
-import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.peer.health.FirstCatchUp;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
@@ -32,7 +32,7 @@ public final class PeerSetup {
     }
 
     public PeerSetup(
-            PeerOptions options,
+            LoadedOptions options,
             Remaining remaining,
             ServedChannels open,
             Takeover takeover,

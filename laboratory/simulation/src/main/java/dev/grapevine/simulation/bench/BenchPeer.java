@@ -91,7 +91,8 @@ final class BenchPeer {
         this.server = GossipServer.start(
                 options.nodeOptions().listenAddress(),
                 "the address of a benchmark peer",
-                resources,
+                resources.netty().group(),
+                resources.services(),
                 transport,
                 admission,
                 List.of(),
