@@ -104,7 +104,7 @@ class ApiTest {
                                 && !FOREIGN_API.matcher(name).matches()))
                 .toList();
 
-        assertThat(leaks).filteredOn(leak -> !leak.deprecated()).isEmpty();
+        assertThat(leaks).isEmpty();
     }
 
     @Test

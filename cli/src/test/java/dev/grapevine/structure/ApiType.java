@@ -34,7 +34,7 @@ record ApiType(Class<?> type) {
      * @param name the type's simple name and the member's name, such as {@code Cluster.ask}
      * @param text the declaration with qualified names
      */
-    record Signature(String name, String text, boolean deprecated) {
+    record Signature(String name, String text) {
         Stream<String> namedTypes() {
             return QUALIFIED_NAME.matcher(text).results().map(MatchResult::group);
         }
@@ -98,7 +98,7 @@ record ApiType(Class<?> type) {
                 .map(this::signature);
         return Stream.concat(
                 Stream.concat(Stream.concat(Stream.of(header()), shape().stream()), supertypes)
-                        .map(text -> new Signature(type.getSimpleName(), text, false)),
+                        .map(text -> new Signature(type.getSimpleName(), text)),
                 members);
     }
 
@@ -151,9 +151,6 @@ record ApiType(Class<?> type) {
                 .replace(type.getName() + "." + member.getName(), member.getName())
                 .replaceAll("\\b(public|abstract|default|final|synchronized) ", "")
                 .replaceAll(", ?", ", ");
-        return new Signature(
-                type.getSimpleName() + "." + member.getName().replace(type.getName(), "new"),
-                text,
-                ((AnnotatedElement) member).isAnnotationPresent(Deprecated.class));
+        return new Signature(type.getSimpleName() + "." + member.getName().replace(type.getName(), "new"), text);
     }
 }
