@@ -67,6 +67,10 @@ record MemberEffects(Roster roster, Outlook outlook) {
             }
         }
         change.ignoredCrl().ifPresent(crl -> outlook.harm(id + " gets " + crl));
+        if (change.endsRevocation()) {
+            outlook.unchecked("whether the certificates that the CRLs of " + id
+                    + " no longer list have expired; the others become valid again");
+        }
         if (!was.covers(msp)) {
             noteUnknownMembers(id);
         }

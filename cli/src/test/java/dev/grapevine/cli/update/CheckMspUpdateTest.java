@@ -112,6 +112,18 @@ class CheckMspUpdateTest extends CheckedChannel {
     }
 
     @Test
+    void saysThatAReplacedCrlMakesRevokedCertificatesValid() throws IOException {
+        commit(ORG2.revokes(ORG2.client()));
+        ByteString other = Revocation.list(ORG2.material().authority(), List.of(ORG2.peer()));
+        ByteString both = Revocation.list(ORG2.material().authority(), List.of(ORG2.peer(), ORG2.client()));
+
+        assertThat(assertResult("OK", unsigned(ORG2.editsMsp(msp -> msp.setRevocationList(0, other)))))
+                .contains("become valid again");
+        assertThat(assertResult("OK", unsigned(ORG2.editsMsp(msp -> msp.setRevocationList(0, both)))))
+                .doesNotContain("become valid again");
+    }
+
+    @Test
     void letsACrlOutliveItsCaAndStillFindsAnIneffectiveOne() throws IOException {
         ByteString next = ORG2.nextCa().own().pem();
         commit(all(List.of(ORG2.revokes(ORG2.client()), ORG2.trusts(ORG2.root(), next))));

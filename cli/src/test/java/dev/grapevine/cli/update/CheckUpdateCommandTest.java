@@ -11,9 +11,11 @@ import dev.grapevine.crypto.generate.SignedEnvelope;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
+import org.hyperledger.fabric.protos.common.ConfigUpdate;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
@@ -109,11 +111,28 @@ class CheckUpdateCommandTest extends CheckedChannel {
     }
 
     @Test
+    void refusesTheBlockOfAnotherChannelOrWithoutAConfiguration() throws IOException {
+        ByteString update = unsigned(ORG3.joins());
+        ByteString foreign = ConfigUpdate.parseFrom(update).toBuilder()
+                .setChannelId("other")
+                .build()
+                .toByteString();
+
+        assertThat(assertResult("INVALID", foreign)).contains("the update is for channel 'other', not for trade");
+        block = block.toBuilder().clearData().build();
+        CommandRun run = check(update);
+        assertThat(run.err()).contains("config.block");
+        assertThat(run.exitCode()).isOne();
+    }
+
+    @Test
     void namesInputThatIsSomethingElse() throws IOException {
         Envelope transaction = SignedEnvelope.of(new ChannelId("trade"), HeaderType.MESSAGE, ByteString.EMPTY, ADMIN1);
         for (ByteString other : List.of(
                 ByteString.EMPTY,
                 ByteString.copyFromUtf8("{\"payload\": {}}"),
+                ByteString.copyFrom(
+                        Base64.getEncoder().encode(signed(ORG3.joins(), ADMIN1).toByteArray())),
                 GENESIS.toByteString(),
                 transaction.toByteString())) {
             CommandRun run = check(other);

@@ -44,7 +44,7 @@ abstract class CheckedChannel {
     @TempDir
     Path folder;
 
-    private Block block = GENESIS;
+    Block block = GENESIS;
     private final List<String> options = new ArrayList<>();
 
     private static Block genesis() {

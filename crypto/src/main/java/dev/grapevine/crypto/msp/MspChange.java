@@ -80,6 +80,13 @@ public record MspChange(Msp before, Msp after) {
                 .toList();
     }
 
+    /** Whether a CA that stays has revoked a certificate that no CRL lists afterwards. */
+    public boolean endsRevocation() {
+        return before.authorities().revocations().stream()
+                .anyMatch(list -> list.whyIgnored(after.cas()).isEmpty()
+                        && !list.isCoveredBy(after.authorities().revocations(), after.cas()));
+    }
+
     /** Describes a new CRL that revokes nobody, or an old one that loses its effect although its CA stays. */
     public Optional<String> ignoredCrl() {
         List<ByteString> old = before.revocationLists();
