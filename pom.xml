@@ -7,7 +7,7 @@
     <groupId>dev.grapevine</groupId>
     <artifactId>grapevine-bom</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>bom/pom.xml</relativePath>
+    <relativePath>config/bom/pom.xml</relativePath>
   </parent>
   <artifactId>grapevine</artifactId>
   <packaging>pom</packaging>
@@ -15,32 +15,31 @@
   <description>A Hyperledger Fabric peer in Java, built around its gossip service</description>
 
   <modules>
-    <module>bom</module>
+    <module>config/bom</module>
+    <module>base</module>
     <module>proto</module>
     <module>crypto</module>
-    <module>cluster/data</module>
+    <module>node/data</module>
     <module>comm</module>
     <module>discovery</module>
-    <module>gossip</module>
     <module>channel</module>
-    <module>privdata</module>
     <module>election</module>
     <module>state</module>
     <module>peer-node/transactions</module>
     <module>peer-node/ledger</module>
     <module>peer-node/chaincode</module>
-    <module>cluster</module>
+    <module>node</module>
     <module>gossip-service</module>
     <module>peer-node/docker</module>
     <module>peer-node/migration</module>
     <module>peer-node/s3</module>
     <module>peer-node/replication</module>
     <module>peer-node/services</module>
-    <module>dev-orderer</module>
+    <module>dev/orderer</module>
     <module>peer-node</module>
-    <module>dev-network</module>
-    <module>dev-network/junit</module>
-    <module>cluster/micrometer</module>
+    <module>dev/network</module>
+    <module>dev/junit</module>
+    <module>node/micrometer</module>
     <module>examples/channel-follower</module>
     <module>examples/job-scheduler</module>
     <module>examples/sql-ledger</module>
@@ -124,6 +123,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
@@ -480,7 +480,7 @@
                     <requireProperty>
                       <property>home</property>
                       <regex>https://(?!grapevine\.example).+</regex>
-                      <regexMessage>Say in bom/pom.xml where the repository with the sources is.</regexMessage>
+                      <regexMessage>Say in config/bom/pom.xml where the repository with the sources is.</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>

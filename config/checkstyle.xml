@@ -38,6 +38,6 @@
   </module>
   <module name="SuppressionSingleFilter">
     <property name="id" value="noSynchronized"/>
-    <property name="files" value="[\\/](proto|crypto|chaincode|cluster|gossip-service|replication|services|dev-orderer|dev-network|junit|peer-node|simulation|laboratory|cli|interop)[\\/]src[\\/](?!.*[\\/]privdata[\\/])|[\\/]src[\\/]test[\\/]|[\\/]comm[\\/]src[\\/]main[\\/].*[\\/]grpc[\\/]"/>
+    <property name="files" value="[\\/](base|proto|crypto|chaincode|node|gossip-service|replication|services|orderer|network|junit|peer-node|simulation|laboratory|cli|interop)[\\/]src[\\/](?!.*[\\/]privdata[\\/])|[\\/]src[\\/]test[\\/]|[\\/]comm[\\/]src[\\/]main[\\/].*[\\/]grpc[\\/]"/>
   </module>
 </module>

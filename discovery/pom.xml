@@ -10,7 +10,7 @@
   </parent>
   <artifactId>grapevine-discovery</artifactId>
   <name>Grapevine discovery</name>
-  <description>Membership and failure detection</description>
+  <description>Membership and failure detection, and the dispatch, push and pull of gossip messages</description>
 
   <properties>
     <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
@@ -21,6 +21,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type></dependency>

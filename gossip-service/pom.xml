@@ -18,14 +18,13 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-data</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-discovery</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-gossip</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-channel</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-privdata</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-election</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type></dependency>
@@ -58,14 +57,13 @@
                   <message>The gossip service must stay light. Reach the ledger, chaincode and client services through a port.</message>
                   <excludes><exclude>*</exclude></excludes>
                   <includes>
+                    <include>dev.grapevine:grapevine-base</include>
                     <include>dev.grapevine:grapevine-proto</include>
                     <include>dev.grapevine:grapevine-crypto</include>
                     <include>dev.grapevine:grapevine-data</include>
                     <include>dev.grapevine:grapevine-comm</include>
                     <include>dev.grapevine:grapevine-discovery</include>
-                    <include>dev.grapevine:grapevine-gossip</include>
                     <include>dev.grapevine:grapevine-channel</include>
-                    <include>dev.grapevine:grapevine-privdata</include>
                     <include>dev.grapevine:grapevine-election</include>
                     <include>dev.grapevine:grapevine-state</include>
                     <include>dev.grapevine:grapevine-node</include>

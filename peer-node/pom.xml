@@ -23,9 +23,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-data</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-discovery</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-gossip</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-channel</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-privdata</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-election</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId></dependency>
@@ -40,6 +38,7 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type></dependency>

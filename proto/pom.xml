@@ -10,9 +10,10 @@
   </parent>
   <artifactId>grapevine-proto</artifactId>
   <name>Grapevine proto</name>
-  <description>The messages, value types, settings, metrics, memory budget and scheduler that all modules share</description>
+  <description>The messages of Fabric and Grapevine, and the identifiers, metrics and findings that describe them</description>
 
   <dependencies>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId></dependency>
     <!-- fabric-protos has its own copy of the package com.google.rpc, and the module path allows only one. -->
     <dependency>
       <groupId>org.hyperledger.fabric</groupId><artifactId>fabric-protos</artifactId>
@@ -25,10 +26,9 @@
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><type>test-jar</type></dependency>
   </dependencies>
 
   <build>

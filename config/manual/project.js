@@ -7,7 +7,7 @@ export const home = path.resolve('../..')
 export const read = file => readFileSync(path.join(home, file), 'utf8')
 
 export const base = path.join('/', process.env.GRAPEVINE_SITE_PATH ?? '', '/')
-export const sources = process.env.GRAPEVINE_SITE_SOURCES || `${read('bom/pom.xml').match(/<home>(.*)</)[1]}/blob/main`
+export const sources = process.env.GRAPEVINE_SITE_SOURCES || `${read('config/bom/pom.xml').match(/<home>(.*)</)[1]}/blob/main`
 
 export const isExternal = link => /^([a-z]+:|\/\/)/.test(link)
 export const isPage = file => file.endsWith('.md')

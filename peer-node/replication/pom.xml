@@ -22,15 +22,14 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-discovery</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-gossip</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-channel</artifactId></dependency>
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-privdata</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-gossip-service</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type></dependency>

@@ -1,15 +1,15 @@
 package dev.grapevine.channel;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.GossipNode;
 import dev.grapevine.gossip.Verifications;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Sha256;
 import java.util.Map;
 import java.util.function.Consumer;
 

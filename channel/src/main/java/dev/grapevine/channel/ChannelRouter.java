@@ -1,6 +1,8 @@
 package dev.grapevine.channel;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.cache.DigestCache;
+import dev.grapevine.base.memory.MemoryBudget;
 import dev.grapevine.channel.store.HeldBytes;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.BlockEntrance;
@@ -10,9 +12,7 @@ import dev.grapevine.gossip.ChannelDispatch;
 import dev.grapevine.gossip.GossipNode;
 import dev.grapevine.gossip.push.PushedMessage;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.cache.DigestCache;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.grapevine.channel;
 
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,10 @@
 package dev.grapevine.channel;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ChannelKeys;
+import dev.grapevine.base.settings.GossipKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.PeriodicTasks;
 import dev.grapevine.channel.spread.BlockSpread;
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.channel.store.HeldBytes;
@@ -15,10 +19,6 @@ import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.ChannelKeys;
-import dev.grapevine.proto.settings.GossipKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

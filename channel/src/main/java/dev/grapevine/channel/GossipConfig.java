@@ -1,11 +1,11 @@
 package dev.grapevine.channel;
 
+import dev.grapevine.base.settings.ChannelKeys;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.GossipKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.SettingsView;
 import dev.grapevine.channel.spread.SpreadTuning;
-import dev.grapevine.proto.settings.ChannelKeys;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.GossipKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.SettingsView;
 import java.time.Duration;
 
 /** The limits and lifetimes that gossip in channels derives from the keys. */

@@ -1,7 +1,7 @@
 package dev.grapevine.channel;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
 import org.hyperledger.fabric.protos.gossip.LeadershipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;

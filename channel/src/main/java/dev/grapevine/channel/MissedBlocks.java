@@ -2,11 +2,11 @@ package dev.grapevine.channel;
 
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_MISSED_BLOCKS_SENT;
 
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

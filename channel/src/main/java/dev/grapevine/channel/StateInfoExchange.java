@@ -1,5 +1,6 @@
 package dev.grapevine.channel;
 
+import dev.grapevine.base.settings.GossipKeys;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.Neighbourhood;
 import dev.grapevine.discovery.NetworkMember;
@@ -12,7 +13,6 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.StateInfoDigest;
-import dev.grapevine.proto.settings.GossipKeys;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

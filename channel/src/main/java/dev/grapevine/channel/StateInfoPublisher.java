@@ -1,13 +1,13 @@
 package dev.grapevine.channel;
 
+import dev.grapevine.base.time.Pending;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.SigningQueue;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.time.Pending;
-import dev.grapevine.proto.time.SigningQueue;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.Chaincode;

@@ -3,11 +3,11 @@ package dev.grapevine.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;

@@ -2,7 +2,7 @@ package dev.grapevine.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.base.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

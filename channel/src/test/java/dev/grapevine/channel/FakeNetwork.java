@@ -1,12 +1,12 @@
 package dev.grapevine.channel;
 
+import dev.grapevine.base.settings.GossipKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.GossipKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.grapevine.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.proto.settings.ChannelKeys;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.GossipKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.ChannelKeys;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.GossipKeys;
+import dev.grapevine.base.settings.SettingValues;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.ChannelId;
@@ -13,7 +14,6 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.settings.SettingValues;
 import org.hyperledger.fabric.protos.gossip.Empty;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.Tag;

@@ -4,13 +4,13 @@ import static dev.grapevine.channel.Messages.verified;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.TagLegality;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package dev.grapevine.channel;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;

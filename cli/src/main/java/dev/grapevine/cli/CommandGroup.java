@@ -8,6 +8,7 @@ import dev.grapevine.cli.cluster.AskCommand;
 import dev.grapevine.cli.cluster.ClusterCommand;
 import dev.grapevine.cli.cluster.EventCommand;
 import dev.grapevine.cli.cluster.LeaseCommand;
+import dev.grapevine.cli.console.Laboratory;
 import dev.grapevine.cli.data.DataCommand;
 import dev.grapevine.cli.demo.DemoCommand;
 import dev.grapevine.cli.dev.DevCommand;

@@ -1,6 +1,8 @@
 package dev.grapevine.cli;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.WrongUsage;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.Arrays;

@@ -1,5 +1,11 @@
 package dev.grapevine.cli;
 
+import dev.grapevine.cli.console.ArgumentText;
+import dev.grapevine.cli.console.BuildVersion;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Commands;
+import dev.grapevine.cli.console.DurationText;
+import dev.grapevine.cli.console.Laboratory;
 import dev.grapevine.cli.node.PeerProgram;
 import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.node.operations.BuildName;

@@ -1,6 +1,6 @@
 package dev.grapevine.cli;
 
-import dev.grapevine.proto.time.Pool;
+import dev.grapevine.base.time.Pool;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;

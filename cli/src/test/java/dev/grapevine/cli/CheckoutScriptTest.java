@@ -2,7 +2,7 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Checkout;
+import dev.grapevine.base.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.cli.console.DurationText;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.proto.Capability;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

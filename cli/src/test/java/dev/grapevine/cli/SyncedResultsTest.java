@@ -2,7 +2,8 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Syncs;
+import dev.grapevine.base.Syncs;
+import dev.grapevine.cli.console.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

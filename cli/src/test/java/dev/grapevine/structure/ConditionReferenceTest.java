@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import dev.grapevine.base.Checkout;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
-import dev.grapevine.proto.Checkout;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.grapevine.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
 import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.proto.Checkout;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Names the tests that bring each condition about, follow its remedies and see it end. A new condition does not compile without one. */
 class ConditionRemedyTest {
     private static final String PEER = "peer-node/src/test/java/dev/grapevine/peer/";
-    private static final String MIGRATION = "peer-node/migration/src/test/java/dev/grapevine/ledger/";
+    private static final String MIGRATION = "peer-node/migration/src/test/java/dev/grapevine/migration/";
     private static final String LEDGER = "peer-node/ledger/src/test/java/dev/grapevine/ledger/";
     private static final String SIMULATION = "laboratory/simulation/src/test/java/dev/grapevine/simulation/";
 

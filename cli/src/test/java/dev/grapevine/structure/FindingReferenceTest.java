@@ -1,9 +1,9 @@
 package dev.grapevine.structure;
 
+import dev.grapevine.base.Checkout;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import java.io.IOException;

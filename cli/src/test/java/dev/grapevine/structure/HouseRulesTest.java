@@ -50,7 +50,6 @@ class HouseRulesTest {
             "discovery",
             "gossip",
             "channel",
-            "privdata",
             "election",
             "state",
             "ledger",
@@ -69,7 +68,6 @@ class HouseRulesTest {
             entry("discovery", List.of("proto", "crypto", "comm")),
             entry("gossip", List.of("proto", "crypto", "comm", "discovery")),
             entry("channel", List.of("proto", "crypto", "comm", "discovery", "gossip")),
-            entry("privdata", List.of("proto", "crypto", "comm", "discovery", "ledger")),
             entry("election", List.of("proto")),
             entry("state", List.of("proto", "crypto")),
             entry("ledger", List.of("proto", "crypto", "state")),
@@ -104,7 +102,7 @@ class HouseRulesTest {
         "dev.grapevine.discovery..",
         "dev.grapevine.gossip..",
         "dev.grapevine.channel..",
-        "dev.grapevine.privdata..",
+        "..privdata..",
         "dev.grapevine.election..",
         "dev.grapevine.state..",
         "dev.grapevine.comm"
@@ -137,7 +135,7 @@ class HouseRulesTest {
     void theExchangeOfPrivateDataKnowsTheModelOfTheLedgerAndNotItsStores() {
         noClasses()
                 .that()
-                .resideInAPackage("dev.grapevine.privdata..")
+                .resideInAPackage("..privdata..")
                 .should()
                 .dependOnClassesThat(resideInAPackage("dev.grapevine.ledger..")
                         .and(resideOutsideOfPackages("..ledger.privatedata", "..ledger.state")))
@@ -149,14 +147,14 @@ class HouseRulesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "..peer.replication",
-                        "..peer.supply",
-                        "..peer.orderer",
-                        "..peer.trust",
-                        "..peer.health",
-                        "..peer.assembly",
-                        "..peer.validating",
-                        "..peer.page")
+                        "..gossipservice.replication",
+                        "..gossipservice.supply",
+                        "..gossipservice.orderer",
+                        "..gossipservice.trust",
+                        "..gossipservice.health",
+                        "..gossipservice.assembly",
+                        "..replication.validating",
+                        "..replication.page")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -185,7 +183,7 @@ class HouseRulesTest {
     void onlyTheMemoryBudgetReadsTheHeapLimit() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("dev.grapevine.proto.memory", "dev.grapevine.cli..")
+                .resideOutsideOfPackages("dev.grapevine.base.memory", "dev.grapevine.cli..")
                 .should()
                 .callMethod(Runtime.class, "maxMemory")
                 .check(classes);
@@ -214,7 +212,9 @@ class HouseRulesTest {
                         "..node.storage..",
                         "..gossipservice..",
                         "..chaincode.install..",
-                        "..proto.lock..")
+                        "..replication..",
+                        "..migration..",
+                        "..base.lock..")
                 .or()
                 .haveNameMatching(".*\\.(MemberDirectory|PemPath|TlsPath|TlsLayout|Listing)")
                 .and()

@@ -71,7 +71,7 @@ class JavaExamplesTest {
                             ""),
             "gossip-service.md", new Context("", "long first;"),
             "cluster.md", new Context("", "Path directory;"),
-            "architecture.md", new Context("package dev.grapevine.proto.settings;", "static Section SECTION;"),
+            "architecture.md", new Context("package dev.grapevine.base.settings;", "static Section SECTION;"),
             "CONTRIBUTING.md",
                     new Context(
                             "package dev.grapevine.proto.metrics; import dev.grapevine.proto.Meters.Counter;",

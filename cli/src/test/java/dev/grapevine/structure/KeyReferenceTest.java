@@ -3,12 +3,12 @@ package dev.grapevine.structure;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
+import dev.grapevine.base.GoDuration;
+import dev.grapevine.base.settings.ChaincodeKeys;
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.Section;
 import dev.grapevine.node.config.KeyCatalogue;
-import dev.grapevine.proto.Checkout;
-import dev.grapevine.proto.GoDuration;
-import dev.grapevine.proto.settings.ChaincodeKeys;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.Section;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class KeyReferenceTest {
         List<Field> constants = new ArrayList<>();
         for (Path file : SourceTree.javaFiles()) {
             String name = file.getFileName().toString().replace(".java", "");
-            if (file.getParent().endsWith("proto/settings") && name.endsWith("Keys")) {
+            if (file.getParent().endsWith("base/settings") && name.endsWith("Keys")) {
                 constants.addAll(List.of(Class.forName(PACKAGE + "." + name).getFields()));
             } else if (file.toString().contains("/main/")) {
                 Files.readAllLines(file).stream()

@@ -2,8 +2,8 @@ package dev.grapevine.structure;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.grapevine.proto.Checkout;
-import dev.grapevine.proto.memory.Account;
+import dev.grapevine.base.Checkout;
+import dev.grapevine.base.memory.Account;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class MemoryTableTest {
     private static final Path PAGE = Checkout.path("docs/reference/memory.md");
     private static final String BEGIN =
-            "<!-- Generated from dev.grapevine.proto.memory.Account by MemoryTableTest. -->\n";
+            "<!-- Generated from dev.grapevine.base.memory.Account by MemoryTableTest. -->\n";
     private static final String HEADER =
             "\n| account | area | serves | limit | contents | when it is full |\n|---|---|---|---|---|---|\n";
 

@@ -2,7 +2,7 @@ package dev.grapevine.structure;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.grapevine.proto.Checkout;
+import dev.grapevine.base.Checkout;
 import dev.grapevine.proto.metrics.Metric;
 import dev.grapevine.proto.metrics.MetricCatalogue;
 import dev.grapevine.proto.metrics.MetricSection;

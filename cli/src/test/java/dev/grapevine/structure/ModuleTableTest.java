@@ -44,7 +44,7 @@ class ModuleTableTest {
     @Test
     void everyModuleHasARowWithItsArtifact() {
         assertThat(SourceTree.modules())
-                .filteredOn(module -> !module.matches("bom|(examples|testing)/.*"))
+                .filteredOn(module -> !module.matches("(config|examples|testing)/.*"))
                 .containsExactlyInAnyOrderElementsOf(
                         rows.stream().map(Row::module).toList());
         assertThat(rows)

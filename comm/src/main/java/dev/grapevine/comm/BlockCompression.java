@@ -1,11 +1,11 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.Workers;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.compression.CompressedFrame;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.Workers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Callable;

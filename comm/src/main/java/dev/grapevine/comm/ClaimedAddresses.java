@@ -1,10 +1,10 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.IdentityStore;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

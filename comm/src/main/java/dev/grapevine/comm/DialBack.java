@@ -1,11 +1,11 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.time.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

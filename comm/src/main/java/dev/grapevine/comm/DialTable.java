@@ -1,13 +1,13 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

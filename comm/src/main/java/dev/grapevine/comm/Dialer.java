@@ -1,13 +1,13 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.Call;
 import dev.grapevine.crypto.IdentityStore;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.Call;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.grapevine.comm;
 
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.SettingValues;
 
 /**
  * Reads one link's frames one at a time: the next is asked for only when the loop has taken the last and what is in work

@@ -1,19 +1,19 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.Workers;
 import dev.grapevine.crypto.IdentityStore;
-import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.Workers;
+import dev.grapevine.proto.metrics.RejectionLog;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

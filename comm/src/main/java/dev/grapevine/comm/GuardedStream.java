@@ -1,9 +1,9 @@
 package dev.grapevine.comm;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /** A stream that ends when its transport throws, as one does whose connection breaks: its peer can be dialled again. */

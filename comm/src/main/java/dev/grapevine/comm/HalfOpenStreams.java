@@ -1,7 +1,7 @@
 package dev.grapevine.comm;
 
-import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.metrics.RejectionLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,15 +1,15 @@
 package dev.grapevine.comm;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.Workers;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.Workers;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.grapevine.comm;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.grapevine.comm;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.time.Pending;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.Pending;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.SigningQueue;
+import dev.grapevine.proto.SigningQueue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.hyperledger.fabric.protos.gossip.ConnEstablish;

@@ -1,7 +1,7 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Scheduler;
 import java.util.Optional;
 import java.util.function.Consumer;
 

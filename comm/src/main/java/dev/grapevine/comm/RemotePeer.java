@@ -1,7 +1,7 @@
 package dev.grapevine.comm;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.api.PublicApi;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.grapevine.comm;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.MemoryBudget;
-import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.memory.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

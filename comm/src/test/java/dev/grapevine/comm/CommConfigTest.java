@@ -3,9 +3,9 @@ package dev.grapevine.comm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.grapevine.comm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.MspId;

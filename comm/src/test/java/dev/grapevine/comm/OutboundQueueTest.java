@@ -3,10 +3,10 @@ package dev.grapevine.comm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.grapevine.comm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.SettingValues;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.Workers;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.Workers;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

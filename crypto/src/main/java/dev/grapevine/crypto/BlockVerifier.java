@@ -2,13 +2,13 @@ package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.Consenter;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,11 @@
 package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Shares;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.Verdict;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.wire.FieldCursor;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.HeaderType;

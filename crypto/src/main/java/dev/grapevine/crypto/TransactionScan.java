@@ -1,6 +1,7 @@
 package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.proto.Rejection;
 import java.util.List;
 import java.util.Optional;

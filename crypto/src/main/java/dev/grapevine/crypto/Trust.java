@@ -2,6 +2,7 @@ package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
@@ -9,7 +10,6 @@ import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.cache.DigestCache;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

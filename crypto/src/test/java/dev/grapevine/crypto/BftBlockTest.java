@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Hex;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;

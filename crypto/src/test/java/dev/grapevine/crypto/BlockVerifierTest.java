@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.BlockSigner;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
 import java.io.IOException;

@@ -14,6 +14,7 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;

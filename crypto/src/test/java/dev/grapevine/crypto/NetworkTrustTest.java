@@ -6,13 +6,14 @@ import static dev.grapevine.crypto.MadeChannel.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigGroup;

@@ -1,10 +1,10 @@
 package dev.grapevine.crypto;
 
-import static dev.grapevine.proto.Inputs.forAll;
+import static dev.grapevine.base.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Inputs;
+import dev.grapevine.base.Inputs;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,14 @@ package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.base.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;

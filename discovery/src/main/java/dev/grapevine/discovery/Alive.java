@@ -1,11 +1,11 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.Shares;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.TagLegality;
 import dev.grapevine.proto.Timestamp;

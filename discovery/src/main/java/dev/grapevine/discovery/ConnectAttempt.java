@@ -1,17 +1,17 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

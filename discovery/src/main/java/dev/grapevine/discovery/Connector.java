@@ -1,11 +1,11 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

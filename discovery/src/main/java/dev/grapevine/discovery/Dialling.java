@@ -1,9 +1,9 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.time.PeriodicTasks;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.time.PeriodicTasks;
-import dev.grapevine.proto.time.Scheduler;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

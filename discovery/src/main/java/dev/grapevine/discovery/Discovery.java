@@ -1,6 +1,11 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.GossipKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.PeriodicTasks;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.liveness.LivenessListener;
 import dev.grapevine.discovery.liveness.Swim;
@@ -12,11 +17,6 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.health.HealthFinding;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.GossipKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

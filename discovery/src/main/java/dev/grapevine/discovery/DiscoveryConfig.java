@@ -1,13 +1,13 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.GoDuration;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.SettingsView;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.GoDuration;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.SettingsView;
 import java.time.Duration;
 
 /**

@@ -1,9 +1,9 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.ValueSource;
 import dev.grapevine.discovery.liveness.LivenessConfig;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.ValueSource;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.discovery.KnownPeer.Ending;
 import dev.grapevine.discovery.liveness.PhiAccrualDetector;
 import dev.grapevine.discovery.liveness.SilenceDetector;
@@ -7,8 +9,6 @@ import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.discovery.liveness.TimeoutDetector;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,5 +1,6 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.settings.ExtensionKeys;
 import dev.grapevine.discovery.liveness.ClockComparison;
 import dev.grapevine.discovery.liveness.LivenessListener;
 import dev.grapevine.discovery.liveness.LostRoutes;
@@ -7,7 +8,6 @@ import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

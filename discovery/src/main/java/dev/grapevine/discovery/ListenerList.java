@@ -1,6 +1,6 @@
 package dev.grapevine.discovery;
 
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.time.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 

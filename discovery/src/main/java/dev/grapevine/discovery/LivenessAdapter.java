@@ -1,6 +1,7 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Pending;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.discovery.liveness.ClockComparison;
@@ -12,10 +13,9 @@ import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.SigningQueue;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.time.Pending;
-import dev.grapevine.proto.time.SigningQueue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

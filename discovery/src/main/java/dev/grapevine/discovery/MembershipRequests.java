@@ -1,8 +1,8 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.time.Pending;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.Pending;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.MembershipRequest;

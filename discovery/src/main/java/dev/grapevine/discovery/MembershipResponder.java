@@ -1,5 +1,6 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.time.Pending;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.KnownPeer.Presence;
 import dev.grapevine.discovery.liveness.Swim;
@@ -10,7 +11,6 @@ import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.MembershipDigest;
-import dev.grapevine.proto.time.Pending;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

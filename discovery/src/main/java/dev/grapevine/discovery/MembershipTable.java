@@ -2,13 +2,13 @@ package dev.grapevine.discovery;
 
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DISCOVERY_MEMBERS;
 
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.Shares;
 import dev.grapevine.discovery.KnownPeer.Presence;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
 import java.util.Collections;

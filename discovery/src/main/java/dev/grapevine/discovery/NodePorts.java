@@ -2,19 +2,19 @@ package dev.grapevine.discovery;
 
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.Workers;
 import dev.grapevine.comm.Comm;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.MessageCrypto;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.Workers;
+import dev.grapevine.proto.metrics.RejectionLog;
 import java.util.Optional;
 
 /** The parts of a node that discovery and gossip work with, and what follows from them. */

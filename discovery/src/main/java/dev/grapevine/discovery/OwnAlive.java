@@ -1,17 +1,17 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.time.Pending;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.SigningQueue;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.time.Pending;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.SigningQueue;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;

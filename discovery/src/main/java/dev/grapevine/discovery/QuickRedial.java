@@ -1,9 +1,9 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

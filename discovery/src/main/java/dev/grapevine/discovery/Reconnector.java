@@ -1,8 +1,8 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.settings.GossipKeys;
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.settings.GossipKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.discovery.KnownPeer.Presence;
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.discovery.store.MembershipSnapshotStore.LostAddress;
@@ -7,7 +8,6 @@ import dev.grapevine.discovery.store.MembershipSnapshotStore.SavedMember;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

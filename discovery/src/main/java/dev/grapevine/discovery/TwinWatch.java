@@ -1,10 +1,10 @@
 package dev.grapevine.discovery;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -2,9 +2,9 @@ package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.proto.extension.MemberProperties;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

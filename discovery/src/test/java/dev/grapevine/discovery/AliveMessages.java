@@ -1,7 +1,8 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -9,7 +10,6 @@ import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Accusation;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Rumours;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.Arrays;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;

@@ -2,9 +2,9 @@ package dev.grapevine.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ import static dev.grapevine.discovery.AliveMessages.alive;
 import static dev.grapevine.discovery.AliveMessages.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Shares;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import java.time.Duration;

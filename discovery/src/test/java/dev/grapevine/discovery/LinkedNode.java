@@ -1,22 +1,22 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.GossipComm;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.proto.InnerMessages;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.RecordingMeters;
-import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.proto.metrics.RejectionLog;
 import java.util.List;
 
 /** A peer with the production discovery and links, in virtual time. */

@@ -3,7 +3,7 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

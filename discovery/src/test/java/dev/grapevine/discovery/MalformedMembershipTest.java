@@ -1,9 +1,9 @@
 package dev.grapevine.discovery;
 
+import static dev.grapevine.base.Inputs.forAll;
 import static dev.grapevine.discovery.AliveMessages.alive;
 import static dev.grapevine.discovery.AliveMessages.request;
 import static dev.grapevine.discovery.AliveMessages.response;
-import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;

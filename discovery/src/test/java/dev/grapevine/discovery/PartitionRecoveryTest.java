@@ -3,12 +3,12 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiPredicate;

@@ -3,10 +3,10 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

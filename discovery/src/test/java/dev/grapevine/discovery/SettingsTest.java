@@ -3,9 +3,9 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.grapevine.proto.settings.GossipKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.GossipKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

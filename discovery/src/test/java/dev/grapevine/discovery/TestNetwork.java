@@ -1,14 +1,14 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,13 +3,13 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.grapevine.election;
 
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.LeadershipMessage;

@@ -1,10 +1,10 @@
 package dev.grapevine.election;
 
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.time.Scheduler;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.LeadershipMessage;

@@ -1,11 +1,11 @@
 package dev.grapevine.election;
 
-import dev.grapevine.proto.Check;
-import dev.grapevine.proto.GoDuration;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.SettingsView;
+import dev.grapevine.base.Check;
+import dev.grapevine.base.GoDuration;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.SettingsView;
 import java.time.Duration;
 
 /**

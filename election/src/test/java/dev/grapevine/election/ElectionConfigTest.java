@@ -3,8 +3,8 @@ package dev.grapevine.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package dev.grapevine.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.RecordingMeters;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import org.junit.jupiter.api.Test;
 
 class ElectionMetricsTest {

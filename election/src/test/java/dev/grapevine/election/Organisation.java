@@ -1,12 +1,12 @@
 package dev.grapevine.election;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.grapevine.gossipservice;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.node.Callbacks;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.grapevine.gossipservice;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.proto.api.PublicApi;
-import dev.grapevine.proto.time.Pool;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

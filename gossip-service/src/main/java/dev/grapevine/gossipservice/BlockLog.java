@@ -1,7 +1,7 @@
 package dev.grapevine.gossipservice;
 
 import com.google.common.io.Closer;
-import dev.grapevine.proto.DurableFile;
+import dev.grapevine.base.files.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

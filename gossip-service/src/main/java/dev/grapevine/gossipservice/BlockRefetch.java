@@ -1,11 +1,11 @@
 package dev.grapevine.gossipservice;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.channel.ChannelPeer;
-import dev.grapevine.peer.replication.ChannelContext;
+import dev.grapevine.gossipservice.replication.ChannelContext;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.grapevine.gossipservice;
 
-import dev.grapevine.peer.assembly.ChannelParts;
-import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.peer.replication.Listeners;
+import dev.grapevine.gossipservice.assembly.ChannelParts;
+import dev.grapevine.gossipservice.replication.JoinedChannel;
+import dev.grapevine.gossipservice.replication.Listeners;
 import dev.grapevine.proto.ChannelId;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package dev.grapevine.gossipservice;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.grapevine.gossipservice;
 
-import dev.grapevine.peer.assembly.Replication;
-import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.gossipservice.assembly.Replication;
+import dev.grapevine.gossipservice.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.state.deliver.DeliverContext;

@@ -1,8 +1,8 @@
 package dev.grapevine.gossipservice;
 
 import com.google.common.io.Closer;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

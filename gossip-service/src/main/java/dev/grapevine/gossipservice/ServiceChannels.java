@@ -1,20 +1,20 @@
 package dev.grapevine.gossipservice;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.BlockVerifier;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.gossipservice.assembly.ChannelParts;
+import dev.grapevine.gossipservice.assembly.Replication;
+import dev.grapevine.gossipservice.replication.ChannelSettings;
+import dev.grapevine.gossipservice.trust.ConfiguredTrust;
 import dev.grapevine.node.LoopCalls;
-import dev.grapevine.peer.assembly.ChannelParts;
-import dev.grapevine.peer.assembly.Replication;
-import dev.grapevine.peer.replication.ChannelSettings;
-import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.grapevine.gossipservice;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.PublicApi;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.grapevine.gossipservice;
 
-import static dev.grapevine.crypto.GoProtobuf.parse;
+import static dev.grapevine.crypto.wire.GoProtobuf.parse;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

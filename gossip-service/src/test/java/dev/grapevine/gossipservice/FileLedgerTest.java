@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Bytes;
+import dev.grapevine.base.Syncs;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.grapevine.gossipservice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.proto.Checkout;
-import dev.grapevine.proto.Syncs;
+import dev.grapevine.base.Checkout;
+import dev.grapevine.base.Syncs;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory;
 
+import dev.grapevine.base.Checkout;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.ConnectionOptions;
-import dev.grapevine.proto.Checkout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package dev.grapevine.laboratory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
@@ -179,7 +179,7 @@ class PackagedCommandTest {
                         "dev.grapevine.transactions",
                         "dev.grapevine.ledger",
                         "dev.grapevine.node",
-                        "dev.grapevine.privdata",
+                        "dev.grapevine.gossipservice.privdata",
                         "dev.grapevine.chaincode",
                         "dev.grapevine.docker",
                         "dev.grapevine.s3",

@@ -2,11 +2,11 @@ package dev.grapevine.laboratory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
-import dev.grapevine.proto.Checkout;
-import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

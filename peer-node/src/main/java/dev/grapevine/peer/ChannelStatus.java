@@ -1,6 +1,6 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.gossipservice.replication.JoinedChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.api.PublicApi;
 

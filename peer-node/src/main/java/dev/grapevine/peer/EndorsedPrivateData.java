@@ -1,11 +1,11 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.gossipservice.replication.PeerNode;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.replication.validating.ValidatingChannel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,13 +2,13 @@ package dev.grapevine.peer;
 
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.gossipservice.replication.PeerNode;
 import dev.grapevine.node.LoopCalls;
-import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.MissingPrivateData;
+import dev.grapevine.replication.validating.ValidatingChannel;
 import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.Leadership;
 import dev.grapevine.state.CatchUpProgress;

@@ -1,6 +1,7 @@
 package dev.grapevine.peer;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
@@ -11,11 +12,10 @@ import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
-import dev.grapevine.ledger.takeover.Takeover;
+import dev.grapevine.migration.takeover.Takeover;
 import dev.grapevine.peer.maintenance.RunningChannels;
 import dev.grapevine.peer.maintenance.StoredForks;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.ChannelAdministration;

@@ -1,7 +1,7 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.gateway.ordering.OrderedTransaction;
 import java.time.Duration;
 import java.util.Map;

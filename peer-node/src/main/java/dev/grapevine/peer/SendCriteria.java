@@ -1,10 +1,10 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.gossipservice.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;

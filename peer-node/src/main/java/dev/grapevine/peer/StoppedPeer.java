@@ -1,7 +1,8 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.ledger.takeover.GoPeerSurvey;
-import dev.grapevine.ledger.takeover.HandBack;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.migration.takeover.GoPeerSurvey;
+import dev.grapevine.migration.takeover.HandBack;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.maintenance.Backups;
 import dev.grapevine.peer.maintenance.Repairs;
@@ -12,7 +13,6 @@ import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 

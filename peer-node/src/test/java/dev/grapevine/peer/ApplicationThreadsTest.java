@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Primitives;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.cluster.Cluster;
 import dev.grapevine.cluster.TestCluster;
 import dev.grapevine.data.SetRule;
@@ -14,7 +15,6 @@ import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.data.Leases;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.proto.api.Internal;
-import dev.grapevine.proto.time.EventLoop;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

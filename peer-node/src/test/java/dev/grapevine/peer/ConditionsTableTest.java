@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
@@ -18,9 +20,7 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.SignedEnvelope;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.health.Provokes;

@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.data.CounterShares;
@@ -21,9 +22,8 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordedNetwork;
-import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.proto.metrics.RejectionLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

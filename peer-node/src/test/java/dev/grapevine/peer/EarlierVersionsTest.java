@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.SignedEnvelope;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.data.Scope;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;

@@ -5,6 +5,7 @@ import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Checkout;
 import dev.grapevine.cluster.Cluster;
 import dev.grapevine.cluster.ClusterMember;
 import dev.grapevine.cluster.TestCluster;
@@ -23,7 +24,6 @@ import dev.grapevine.node.Subscription;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.node.data.SharedSet;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.grapevine.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.services.gateway.ordering.OrderedTransaction;
 import java.time.Duration;
 import java.util.ArrayList;

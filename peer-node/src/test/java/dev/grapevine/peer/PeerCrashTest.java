@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.ChannelProfile;
@@ -19,7 +20,6 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

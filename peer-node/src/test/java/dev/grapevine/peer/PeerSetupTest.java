@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.chaincode.deploy.PackageFile;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.health.HealthFinding;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.SignedEnvelope;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.node.Middlebox;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;

@@ -4,8 +4,8 @@ import static dev.grapevine.peer.TestNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.SignedEnvelope;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.form.TransactionParser;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.services.TestProposal;
 import dev.grapevine.state.deliver.SeekRequest;

@@ -1,7 +1,7 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.gossipservice.GossipServiceBuilder;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,7 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.api.PublicApi;
 
 /** The name of a channel: {@code [a-z][a-z0-9.-]*}, at most 249 characters, as Fabric demands. */

@@ -1,6 +1,7 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.BoundedMap;
 import java.util.Map;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 

@@ -1,5 +1,6 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.proto.api.PublicApi;
 
 /** The ID of an organisation's membership service provider. Peers with equal MSP IDs belong to one organisation. */

@@ -1,6 +1,7 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.api.PublicApi;
 import java.util.Comparator;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;

@@ -1,6 +1,7 @@
 package dev.grapevine.proto;
 
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.time.Scheduler;
 import java.util.Map;
 
 /**

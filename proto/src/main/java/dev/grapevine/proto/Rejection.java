@@ -1,5 +1,6 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.proto.api.PublicApi;
 
 /**

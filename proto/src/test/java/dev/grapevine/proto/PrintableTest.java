@@ -1,8 +1,9 @@
 package dev.grapevine.proto;
 
-import static dev.grapevine.proto.Inputs.forAll;
+import static dev.grapevine.base.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Printable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

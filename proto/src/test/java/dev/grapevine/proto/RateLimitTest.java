@@ -3,7 +3,7 @@ package dev.grapevine.proto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.base.time.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

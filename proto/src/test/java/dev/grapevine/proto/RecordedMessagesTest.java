@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import org.junit.jupiter.api.Test;
 
 class Sha256Test {

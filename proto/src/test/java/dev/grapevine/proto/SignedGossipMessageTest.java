@@ -1,10 +1,11 @@
 package dev.grapevine.proto;
 
-import static dev.grapevine.proto.Inputs.forAll;
+import static dev.grapevine.base.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.extension.Route;
 import java.util.Arrays;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;

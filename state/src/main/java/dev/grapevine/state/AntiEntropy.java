@@ -1,9 +1,9 @@
 package dev.grapevine.state;
 
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
-import dev.grapevine.proto.time.PeriodicTasks;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
+import dev.grapevine.base.time.PeriodicTasks;
+import dev.grapevine.base.time.Scheduler;
 
 /**
  * The periodic safety net (fabric-protocol.md 10.4): compares our height with what peers announce every {@code checkInterval} and asks

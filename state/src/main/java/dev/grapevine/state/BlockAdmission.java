@@ -3,10 +3,10 @@ package dev.grapevine.state;
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_PAYLOAD_BUFFER_SIZE;
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_BLOCKS_REFUSED;
 
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

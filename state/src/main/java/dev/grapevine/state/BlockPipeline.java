@@ -1,6 +1,10 @@
 package dev.grapevine.state;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.HeapNeed;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.Call;
 import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.BlockVerdict;
@@ -8,10 +12,6 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.large.HeapNeed;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.grapevine.state;
 
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_REQUESTS_SENT;
 
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
 import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.List;

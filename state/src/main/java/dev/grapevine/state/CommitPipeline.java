@@ -4,14 +4,14 @@ import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_COMMIT_DURAT
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_HEIGHT;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.HeapNeed;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Call;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.large.HeapNeed;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Call;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

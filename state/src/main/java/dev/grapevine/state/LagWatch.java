@@ -1,7 +1,7 @@
 package dev.grapevine.state;
 
-import dev.grapevine.proto.settings.StateTransferKeys;
-import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.base.settings.StateTransferKeys;
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.state.lag.Heights;
 import dev.grapevine.state.lag.OrganisationLag;
 import dev.grapevine.state.lag.Trail;

@@ -1,7 +1,7 @@
 package dev.grapevine.state;
 
+import dev.grapevine.base.memory.SharedBytes;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.proto.SharedBytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

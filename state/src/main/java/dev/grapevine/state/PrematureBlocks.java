@@ -1,9 +1,9 @@
 package dev.grapevine.state;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.SharedBytes;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.SharedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.grapevine.state;
 
-import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.base.BoundedMap;
 import dev.grapevine.proto.PkiId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package dev.grapevine.state;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import dev.grapevine.crypto.FieldCursor;
+import dev.grapevine.crypto.wire.FieldCursor;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
 

@@ -1,7 +1,7 @@
 package dev.grapevine.state;
 
+import dev.grapevine.base.time.DelayEstimate;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.DelayEstimate;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.grapevine.state;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.lag.Heights;
 import java.util.LinkedHashMap;
 import java.util.List;

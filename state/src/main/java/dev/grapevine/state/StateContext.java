@@ -1,11 +1,11 @@
 package dev.grapevine.state;
 
+import dev.grapevine.base.memory.SharedBytes;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.SharedBytes;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.proto.metrics.RejectionLog;
 
 /**
  * The services that the parts of one channel's state stand on.

@@ -3,14 +3,14 @@ package dev.grapevine.state;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
+import dev.grapevine.base.time.Call;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RequestQueue;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
-import dev.grapevine.proto.time.Call;
 import java.util.List;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;

@@ -1,10 +1,10 @@
 package dev.grapevine.state;
 
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.state.lag.Heights;
 import dev.grapevine.state.lag.StragglerWarning;
 import java.util.List;

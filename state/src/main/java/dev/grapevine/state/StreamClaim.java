@@ -1,6 +1,6 @@
 package dev.grapevine.state;
 
-import dev.grapevine.proto.time.DelayEstimate;
+import dev.grapevine.base.time.DelayEstimate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

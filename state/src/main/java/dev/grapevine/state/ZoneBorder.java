@@ -1,7 +1,7 @@
 package dev.grapevine.state;
 
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@
  * The state of a channel: how verified blocks reach the ledger strictly in order, how missing ones are obtained from other peers, and how
  * others obtain theirs from us. {@link dev.grapevine.state.BlockPipeline} is the way of a block, and {@link dev.grapevine.state.StateTransfer} the rest.
  *
- * <p>Everything runs on the node's loop; verification goes to the {@link dev.grapevine.proto.time.Workers}, storage to the
+ * <p>Everything runs on the node's loop; verification goes to the {@link dev.grapevine.base.time.Workers}, storage to the
  * {@link dev.grapevine.state.Ledger}. What always holds:
  *
  * <ul>

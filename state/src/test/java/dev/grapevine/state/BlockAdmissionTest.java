@@ -2,9 +2,9 @@ package dev.grapevine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.MemoryBudget;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

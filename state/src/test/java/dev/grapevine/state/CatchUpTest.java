@@ -2,7 +2,7 @@ package dev.grapevine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.base.memory.MemoryBudget;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;

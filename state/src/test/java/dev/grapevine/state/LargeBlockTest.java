@@ -2,9 +2,9 @@ package dev.grapevine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.MemoryBudget;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.settings.StateTransferKeys;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.settings.StateTransferKeys;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

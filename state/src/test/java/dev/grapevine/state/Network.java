@@ -1,9 +1,9 @@
 package dev.grapevine.state;
 
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.grapevine.state;
 
-import static dev.grapevine.proto.Inputs.forAll;
+import static dev.grapevine.base.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.memory.SharedBytes;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.proto.SharedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

@@ -3,9 +3,9 @@ package dev.grapevine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.SharedBytes;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.SharedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -3,11 +3,11 @@ package dev.grapevine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

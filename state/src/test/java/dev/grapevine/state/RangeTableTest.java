@@ -1,18 +1,18 @@
 package dev.grapevine.state;
 
-import static dev.grapevine.proto.Inputs.forAll;
+import static dev.grapevine.base.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.memory.SharedBytes;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.proto.metrics.RejectionLog;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;

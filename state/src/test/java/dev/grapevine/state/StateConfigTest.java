@@ -3,8 +3,8 @@ package dev.grapevine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
 import dev.grapevine.state.lag.StragglerWarning;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

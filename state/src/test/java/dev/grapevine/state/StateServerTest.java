@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.grapevine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.grapevine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.memory.SharedBytes;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.state.ZoneBorder.Way;
 import java.time.Duration;
 import java.util.List;

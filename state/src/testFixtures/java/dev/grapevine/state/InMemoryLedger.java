@@ -2,9 +2,9 @@ package dev.grapevine.state;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Route;
-import dev.grapevine.proto.time.Alarm;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

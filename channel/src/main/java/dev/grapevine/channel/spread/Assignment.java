@@ -1,9 +1,9 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Route;
-import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.DelayEstimate;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.BlockRequest;
 import dev.grapevine.proto.extension.Route;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.DelayEstimate;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

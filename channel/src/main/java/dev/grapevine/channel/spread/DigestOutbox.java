@@ -1,12 +1,12 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.grapevine.channel.spread;
 
-import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.grapevine.channel.spread;
 
-import dev.grapevine.proto.time.DelayEstimate;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.time.DelayEstimate;
+import dev.grapevine.base.time.Scheduler;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -1,10 +1,10 @@
 package dev.grapevine.channel.store;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.grapevine.channel.store;
 
-import dev.grapevine.proto.MemoryBudget;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.MemoryBudget;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package dev.grapevine.channel.store;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,15 +3,15 @@ package dev.grapevine.channel.spread;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

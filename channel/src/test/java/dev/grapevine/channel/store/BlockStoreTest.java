@@ -1,14 +1,14 @@
 package dev.grapevine.channel.store;
 
-import static dev.grapevine.proto.Inputs.forAll;
+import static dev.grapevine.base.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.channel.store.BlockStore.Sighting;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -3,10 +3,10 @@ package dev.grapevine.channel.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.channel.store.MessageStore.Outcome;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.StateInfo;

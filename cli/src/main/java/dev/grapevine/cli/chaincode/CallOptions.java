@@ -1,11 +1,11 @@
 package dev.grapevine.cli.chaincode;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.KeyText;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
 import dev.grapevine.cli.client.GatewayClient;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
+import dev.grapevine.cli.console.KeyText;
+import dev.grapevine.cli.console.WrongUsage;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.grapevine.cli.chaincode;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

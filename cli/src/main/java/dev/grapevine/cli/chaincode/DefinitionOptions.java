@@ -1,11 +1,11 @@
 package dev.grapevine.cli.chaincode;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.chaincode.deploy.CollectionsFile;
 import dev.grapevine.chaincode.deploy.Deployment;
 import dev.grapevine.chaincode.deploy.PolicyText;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.WrongUsage;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.WrongUsage;
 import java.nio.file.Path;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.jspecify.annotations.Nullable;

@@ -2,12 +2,12 @@ package dev.grapevine.cli.chaincode;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.LifecycleClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.chaincode;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;

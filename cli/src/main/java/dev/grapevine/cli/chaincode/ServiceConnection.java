@@ -2,12 +2,12 @@ package dev.grapevine.cli.chaincode;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

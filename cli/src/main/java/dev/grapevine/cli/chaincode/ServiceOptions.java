@@ -1,7 +1,7 @@
 package dev.grapevine.cli.chaincode;
 
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.WrongUsage;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.grapevine.cli.chaincode;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.chaincode.deploy.PackageFile;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

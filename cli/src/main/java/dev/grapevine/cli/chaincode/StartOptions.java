@@ -1,10 +1,10 @@
 package dev.grapevine.cli.chaincode;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.LifecycleClient;
-import dev.grapevine.proto.GoDuration;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.grapevine.cli.channel;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.update.CheckUpdateCommand;
 import java.nio.file.Path;
 import java.util.List;

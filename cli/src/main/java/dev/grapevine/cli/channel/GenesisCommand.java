@@ -1,8 +1,8 @@
 package dev.grapevine.cli.channel;
 
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;

@@ -2,12 +2,12 @@ package dev.grapevine.cli.channel;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ErasureText;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.admin.CatchUp;

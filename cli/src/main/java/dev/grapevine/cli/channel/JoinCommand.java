@@ -1,11 +1,11 @@
 package dev.grapevine.cli.channel;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;

@@ -1,6 +1,6 @@
 package dev.grapevine.cli.channel;
 
-import dev.grapevine.cli.Input;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.msp.MspDirectory;
 import dev.grapevine.proto.Endpoint;

@@ -2,12 +2,12 @@ package dev.grapevine.cli.channel;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.peer.page.PeerFields;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.admin.BlockSupply.Role;
 import dev.grapevine.proto.admin.BlockSupply.Source;
 import dev.grapevine.proto.admin.ListedPeer;
+import dev.grapevine.replication.page.PeerFields;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

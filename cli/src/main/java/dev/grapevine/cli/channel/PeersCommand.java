@@ -2,14 +2,14 @@ package dev.grapevine.cli.channel;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
+import dev.grapevine.base.Printable;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.PeerClient;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.MemberWord;
 import dev.grapevine.proto.admin.PeerList;

@@ -2,8 +2,8 @@ package dev.grapevine.cli.channel;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.MalformedMessageException;

@@ -1,13 +1,13 @@
 package dev.grapevine.cli.channel;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
 import dev.grapevine.cli.client.CallerOptions;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;

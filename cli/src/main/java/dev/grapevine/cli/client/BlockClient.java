@@ -1,7 +1,7 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.LastConfigIndex;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;

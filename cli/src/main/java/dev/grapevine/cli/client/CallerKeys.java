@@ -1,6 +1,6 @@
 package dev.grapevine.cli.client;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.ConfigurationException;

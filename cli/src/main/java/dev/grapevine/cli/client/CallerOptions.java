@@ -1,20 +1,20 @@
 package dev.grapevine.cli.client;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cluster.Cluster;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.msp.FolderIdentity;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.deploy.ClientRequests;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Output;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Output;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.client;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.ledger.shadow.GoPeerBlocks;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.migration.replay.GoPeerBlocks;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.discovery.AuthInfo;
 import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.grapevine.chaincode.deploy.LifecycleFunctions;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.ledger.simulator.Simulator;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.grapevine.cli.client;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.crypto.pem.PemKey;

@@ -1,6 +1,6 @@
 package dev.grapevine.cli.client;
 
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.WrongUsage;
 import picocli.CommandLine.Option;
 
 /**

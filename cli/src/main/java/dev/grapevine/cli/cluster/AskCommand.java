@@ -1,9 +1,9 @@
 package dev.grapevine.cli.cluster;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.DurationText;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ScopeOption;
+import dev.grapevine.cli.console.DurationText;
 import dev.grapevine.proto.admin.MemberQuestion;
 import dev.grapevine.proto.admin.MemberUse;
 import java.time.Duration;

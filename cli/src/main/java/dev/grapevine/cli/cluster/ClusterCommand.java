@@ -1,17 +1,17 @@
 package dev.grapevine.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
+import dev.grapevine.base.files.DurableDirectories;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ScopeOption;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
 import dev.grapevine.crypto.generate.NodeSpec;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.proto.admin.MemberUse;
-import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.grapevine.cli.cluster;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.DurationText;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ScopeOption;
+import dev.grapevine.cli.console.DurationText;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.proto.admin.MemberEvent;
 import dev.grapevine.proto.admin.MemberUse;
 import java.time.Duration;

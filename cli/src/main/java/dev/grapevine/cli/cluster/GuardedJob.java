@@ -1,8 +1,8 @@
 package dev.grapevine.cli.cluster;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.proto.ProcessFamily;
-import dev.grapevine.proto.time.Pool;
+import dev.grapevine.base.ProcessFamily;
+import dev.grapevine.base.time.Pool;
+import dev.grapevine.cli.console.CommandFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.grapevine.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.DurationText;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ScopeOption;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.DurationText;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.proto.admin.LeaseUse;
 import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MemberWord;

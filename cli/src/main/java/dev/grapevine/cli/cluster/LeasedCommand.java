@@ -1,10 +1,10 @@
 package dev.grapevine.cli.cluster;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ScopeOption;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.proto.admin.LeaseClaim;
 import dev.grapevine.proto.admin.LeaseUse;
 import dev.grapevine.proto.admin.MemberUse;

@@ -2,11 +2,11 @@ package dev.grapevine.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ScopeOption;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MemberWord;
 import java.util.ArrayList;

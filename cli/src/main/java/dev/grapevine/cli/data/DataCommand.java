@@ -2,13 +2,13 @@ package dev.grapevine.cli.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.DurationText;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.KeyText;
-import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ScopeOption;
+import dev.grapevine.cli.console.DurationText;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.KeyText;
+import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.proto.admin.SharedMapUse;
 import java.time.Duration;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.grapevine.cli.demo;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Commands;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.GatewayClient.Call;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Commands;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;

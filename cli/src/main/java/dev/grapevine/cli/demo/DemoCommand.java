@@ -1,9 +1,9 @@
 package dev.grapevine.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Commands;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.Commands;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.demo;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Installation;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

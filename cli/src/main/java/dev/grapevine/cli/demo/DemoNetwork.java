@@ -1,14 +1,14 @@
 package dev.grapevine.cli.demo;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.Installation;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.StateClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.Installation;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
@@ -36,8 +36,8 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 
 /** The processes of a demonstration and the calls to them. Closing it ends them all. */
-final class DemoNetwork implements AutoCloseable {
-    static final String CHANNEL = "demo";
+public final class DemoNetwork implements AutoCloseable {
+    public static final String CHANNEL = "demo";
     static final String CHAINCODE = "demo";
     private static final int HEAP_MIB = 512;
     private static final int BATCH_BYTES = 90 << 20;
@@ -81,7 +81,7 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     /** Makes all that they need below {@code folder}; nothing runs yet. */
-    static DemoNetwork create(Path folder, int count) {
+    public static DemoNetwork create(Path folder, int count) {
         if (Files.exists(folder.resolve(CHANNEL + ".block"))) {
             throw new CommandFailure(
                     folder + " holds the network of an earlier demo; remove it, or name another directory");
@@ -144,7 +144,7 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     /** The options by which a command calls the first peer as its administrator. */
-    List<String> administrator() {
+    public List<String> administrator() {
         return List.of(
                 "--peer=" + peers.get(0).address(),
                 "--tls-server-name=",
@@ -163,7 +163,7 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     /** Has every peer join the channel, as an administrator would. */
-    void joinAll() {
+    public void joinAll() {
         ByteString block = Input.read(genesis);
         for (DemoPeer peer : peers) {
             try (Connection connection = connect(peer, "Admin")) {

@@ -2,8 +2,8 @@ package dev.grapevine.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.ledger.ClaimedVerdict;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.demo;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Installation;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Installation;
 import dev.grapevine.cli.node.Signals;
 import dev.grapevine.devnet.layout.Shell;
 import java.io.IOException;

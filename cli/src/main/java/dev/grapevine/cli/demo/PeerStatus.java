@@ -5,7 +5,7 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_MEMBERSHIP_TOTAL_
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_TRANSACTION_COUNT;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

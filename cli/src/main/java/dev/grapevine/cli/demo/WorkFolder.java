@@ -1,7 +1,7 @@
 package dev.grapevine.cli.demo;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.cli.console.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

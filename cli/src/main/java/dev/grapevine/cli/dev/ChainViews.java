@@ -4,7 +4,7 @@ import static dev.grapevine.cli.dev.PageQuery.await;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.report.TransactionText;

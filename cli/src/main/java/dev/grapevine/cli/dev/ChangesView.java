@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.access.KeyWrite;

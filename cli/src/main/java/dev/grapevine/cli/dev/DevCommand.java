@@ -1,8 +1,9 @@
 package dev.grapevine.cli.dev;
 
 import com.google.common.base.Joiner;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Installation;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Installation;
 import dev.grapevine.cli.node.LogbackLevels;
 import dev.grapevine.cli.node.Signals;
 import dev.grapevine.devnet.CommandDefaults;
@@ -14,7 +15,6 @@ import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.Shell;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

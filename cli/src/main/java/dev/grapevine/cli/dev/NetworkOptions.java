@@ -1,13 +1,13 @@
 package dev.grapevine.cli.dev;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,12 @@ package dev.grapevine.cli.dev;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.CallerOptions;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.sign.SignatureProvider;

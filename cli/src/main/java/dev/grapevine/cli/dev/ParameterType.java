@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 
 /**
  * Describes a parameter's JSON schema for its field on the web page.

@@ -4,11 +4,11 @@ import static dev.grapevine.cli.dev.PageQuery.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.access.TransactionReader;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

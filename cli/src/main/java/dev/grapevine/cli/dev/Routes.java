@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.Resources;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.node.operations.Reply;
-import dev.grapevine.peer.page.PageFiles;
+import dev.grapevine.replication.page.PageFiles;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.KeyValue;

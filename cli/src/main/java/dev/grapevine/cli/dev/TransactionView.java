@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.crypto.generate.Enrollment;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.devnet.report.TransactionText;

@@ -2,7 +2,7 @@ package dev.grapevine.cli.dev;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Preconditions;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.HeldBlock;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.grapevine.cli.kubernetes;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.comm.grpc.host.Sockets;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;

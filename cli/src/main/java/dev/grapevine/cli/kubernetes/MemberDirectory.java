@@ -1,19 +1,19 @@
 package dev.grapevine.cli.kubernetes;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.yaml.YamlText;
 import dev.grapevine.cli.client.PemFiles;
 import dev.grapevine.cli.client.TlsDirectory;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.kubernetes;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.WrongUsage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.kubernetes;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.node.LogSetup;
 import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.node.config.OperationsSettings;

@@ -2,10 +2,10 @@ package dev.grapevine.cli.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.TransactionHeader;

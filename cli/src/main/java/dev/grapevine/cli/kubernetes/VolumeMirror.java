@@ -1,6 +1,6 @@
 package dev.grapevine.cli.kubernetes;
 
-import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.base.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.grapevine.cli.ledger;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.blockstore.BlockMemory;

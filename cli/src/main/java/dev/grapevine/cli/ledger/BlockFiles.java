@@ -1,7 +1,7 @@
 package dev.grapevine.cli.ledger;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.ledger.ClaimedVerdict;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.ledger.explain.ContendedKeys;
 import dev.grapevine.proto.state.Conflicts;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.state.TransactionExplanation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

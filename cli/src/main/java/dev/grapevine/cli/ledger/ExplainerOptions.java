@@ -2,14 +2,14 @@ package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Parser;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.base.Printable;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ExplanationClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
-import dev.grapevine.peer.shadow.ShadowQuestions;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.migration.shadow.ShadowQuestions;
 import dev.grapevine.proto.shadow.Question;
 import dev.grapevine.proto.state.Conflicts;
 import dev.grapevine.proto.state.TransactionExplanation;

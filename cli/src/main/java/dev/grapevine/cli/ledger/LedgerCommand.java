@@ -1,9 +1,9 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.KeyText;
-import dev.grapevine.cli.ValueText;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.KeyText;
+import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.cli.node.HandBackCommand;
 import dev.grapevine.proto.state.KeyState;
 import java.util.List;

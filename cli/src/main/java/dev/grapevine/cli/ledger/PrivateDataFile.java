@@ -1,7 +1,8 @@
 package dev.grapevine.cli.ledger;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.pvtstore.ReplayedPrivateData;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
-import dev.grapevine.proto.json.GoJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

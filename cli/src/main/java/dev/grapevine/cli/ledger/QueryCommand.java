@@ -1,10 +1,10 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.KeyText;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.StateClient;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.KeyText;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.proto.state.QueryResults;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

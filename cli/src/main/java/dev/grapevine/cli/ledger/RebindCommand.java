@@ -1,9 +1,9 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.RebindRequest;
 import dev.grapevine.proto.admin.RebindResult;

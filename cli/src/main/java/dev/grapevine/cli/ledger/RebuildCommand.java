@@ -1,12 +1,12 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.proto.admin.ChannelCondition;

@@ -1,9 +1,9 @@
 package dev.grapevine.cli.ledger;
 
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.admin.MissingCollection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

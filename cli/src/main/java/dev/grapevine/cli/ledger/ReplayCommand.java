@@ -2,9 +2,9 @@ package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.ValueText;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.Replay;

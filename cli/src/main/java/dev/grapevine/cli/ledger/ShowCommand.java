@@ -1,11 +1,11 @@
 package dev.grapevine.cli.ledger;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.KeyText;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.KeyText;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.ledger.state.Height;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.grapevine.cli.ledger;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.crypto.FieldSpan;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.wire.FieldSpan;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.access.ChaincodeEvent;
 import dev.grapevine.ledger.access.TransactionReader;

@@ -5,7 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.KeyText;
+import dev.grapevine.cli.console.KeyText;
 import dev.grapevine.cli.inspect.IdentityView;
 import dev.grapevine.ledger.form.EntryParts;
 import dev.grapevine.ledger.reason.ClientText;

@@ -1,10 +1,10 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.SnapshotClient;
+import dev.grapevine.cli.console.Json;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;

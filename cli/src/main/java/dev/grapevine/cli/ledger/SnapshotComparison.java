@@ -1,12 +1,12 @@
 package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.StateComparison;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.grapevine.cli.ledger;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.DeliveredChain;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.ledger.state.Height;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.ValueText;
+import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.ledger.access.ChaincodeEvent;
 import dev.grapevine.ledger.form.KeyAccess.MetadataWrite;
 import dev.grapevine.ledger.form.KeyAccess.Read;

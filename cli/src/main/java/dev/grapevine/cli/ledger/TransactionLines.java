@@ -2,8 +2,8 @@ package dev.grapevine.cli.ledger;
 
 import com.google.common.base.Strings;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.KeyText;
-import dev.grapevine.cli.ValueText;
+import dev.grapevine.cli.console.KeyText;
+import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.ledger.form.KeyAccess.Read;
 import dev.grapevine.ledger.form.KeyAccess.Write;
 import dev.grapevine.ledger.form.RangeQuery;

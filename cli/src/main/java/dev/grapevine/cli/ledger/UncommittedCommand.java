@@ -2,12 +2,12 @@ package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.base.Printable;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.proto.admin.TransientStoreUse;
 import dev.grapevine.proto.admin.UncommittedFilter;
 import dev.grapevine.proto.admin.UncommittedSender;

@@ -2,9 +2,9 @@ package dev.grapevine.cli.ledger;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.VerifiedArchive;
 import dev.grapevine.proto.admin.VerifiedLedger;

@@ -1,10 +1,10 @@
 package dev.grapevine.cli.material;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
 import dev.grapevine.crypto.generate.CryptoConfig;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;

@@ -1,11 +1,11 @@
 package dev.grapevine.cli.node;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.node.doctor.Finding;
-import dev.grapevine.peer.page.PeerLists;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.PeerList;
-import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.replication.page.PeerLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

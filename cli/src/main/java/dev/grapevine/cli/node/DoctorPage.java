@@ -1,6 +1,6 @@
 package dev.grapevine.cli.node;
 
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Reply;

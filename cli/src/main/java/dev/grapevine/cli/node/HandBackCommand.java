@@ -1,19 +1,19 @@
 package dev.grapevine.cli.node;
 
 import com.google.protobuf.TextFormat;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.takeover.HandBack;
+import dev.grapevine.migration.takeover.HandBack;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

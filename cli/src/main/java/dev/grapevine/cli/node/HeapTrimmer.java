@@ -1,8 +1,8 @@
 package dev.grapevine.cli.node;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.ledger.rocks.RocksTables;
-import dev.grapevine.proto.time.Pool;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

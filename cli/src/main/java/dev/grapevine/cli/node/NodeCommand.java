@@ -1,9 +1,9 @@
 package dev.grapevine.cli.node;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.node.init.InitCommand;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.Settings;

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.node;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.CallerOptions;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.PemText;

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.node.config.Settings;
@@ -8,7 +9,6 @@ import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.standalone.StandalonePeer;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

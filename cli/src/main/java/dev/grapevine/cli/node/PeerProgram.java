@@ -2,8 +2,8 @@ package dev.grapevine.cli.node;
 
 import static dev.grapevine.proto.metrics.ProcessMetrics.FABRIC_VERSION;
 
-import dev.grapevine.cli.BuildVersion;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.BuildVersion;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.node.operations.BuildName;
 import java.io.PrintWriter;
 import java.util.List;

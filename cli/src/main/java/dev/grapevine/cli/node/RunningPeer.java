@@ -1,12 +1,13 @@
 package dev.grapevine.cli.node;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.NodeConfiguration;
@@ -20,7 +21,6 @@ import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.io.UncheckedIOException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;

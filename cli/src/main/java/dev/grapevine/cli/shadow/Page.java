@@ -1,7 +1,7 @@
 package dev.grapevine.cli.shadow;
 
 import com.google.common.html.HtmlEscapers;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.util.List;
 import java.util.stream.IntStream;
 

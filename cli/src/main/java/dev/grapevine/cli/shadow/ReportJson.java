@@ -2,11 +2,11 @@ package dev.grapevine.cli.shadow;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.ledger.ConflictsCommand;
 import dev.grapevine.cli.ledger.ExplainCommand;
-import dev.grapevine.ledger.shadow.Differences;
-import dev.grapevine.peer.shadow.ShadowReport;
+import dev.grapevine.migration.replay.Differences;
+import dev.grapevine.migration.shadow.ShadowReport;
 import dev.grapevine.proto.shadow.Tally;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.grapevine.cli.shadow;
 
 import dev.grapevine.cli.ledger.ConflictsCommand;
-import dev.grapevine.ledger.shadow.Differences;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.peer.shadow.ShadowReport;
+import dev.grapevine.migration.replay.Differences;
+import dev.grapevine.migration.shadow.ShadowReport;
 import dev.grapevine.proto.shadow.Tally;
 import dev.grapevine.proto.state.Conflicts;
 import java.util.List;

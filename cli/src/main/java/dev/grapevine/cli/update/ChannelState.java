@@ -2,12 +2,12 @@ package dev.grapevine.cli.update;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.cli.update.KnownMember.Source;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;

@@ -2,13 +2,13 @@ package dev.grapevine.cli.update;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
-import dev.grapevine.crypto.GoProtobuf;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.crypto.config.SignedUpdate;
 import dev.grapevine.crypto.msp.Lifetime;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package dev.grapevine.cli.update;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.base.Printable;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.update.Forecast.Aftermath;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package dev.grapevine.cli.update;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.MspIdentity;
@@ -9,7 +10,6 @@ import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.time.Instant;

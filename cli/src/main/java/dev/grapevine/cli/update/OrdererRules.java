@@ -4,13 +4,13 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
 import dev.grapevine.crypto.config.SignedUpdate;
 import dev.grapevine.crypto.msp.ChainBuilder;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
 import java.time.Instant;

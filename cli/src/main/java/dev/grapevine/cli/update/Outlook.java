@@ -1,6 +1,6 @@
 package dev.grapevine.cli.update;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

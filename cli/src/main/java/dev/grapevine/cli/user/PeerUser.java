@@ -1,6 +1,12 @@
 package dev.grapevine.cli.user;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DeniedAccess;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.base.settings.LedgerKeys;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.user.UserChoice.Access;
 import dev.grapevine.cli.user.UserChoice.Nobody;
 import dev.grapevine.cli.user.UserChoice.OwnerOf;
@@ -8,12 +14,6 @@ import dev.grapevine.cli.user.UserChoice.Result;
 import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.DeniedAccess;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.files.FileLookup;
-import dev.grapevine.proto.settings.LedgerKeys;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.grapevine.cli.user;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

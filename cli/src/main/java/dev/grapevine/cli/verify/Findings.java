@@ -1,8 +1,8 @@
 package dev.grapevine.cli.verify;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.Rejection;
 import java.nio.file.Path;
 import java.util.Optional;

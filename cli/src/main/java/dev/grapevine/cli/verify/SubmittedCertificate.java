@@ -1,8 +1,8 @@
 package dev.grapevine.cli.verify;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.pem.PemText;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -2,9 +2,9 @@ package dev.grapevine.cli.verify;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.verify;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.Laboratory;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.Laboratory;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MalformedMessageException;

@@ -1,10 +1,12 @@
 package dev.grapevine.cli.verify;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
@@ -14,8 +16,6 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,11 +5,11 @@ import static dev.grapevine.cli.warmup.ScratchNetwork.PATIENCE_SECONDS;
 
 import com.google.common.io.Closer;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.peer.GossipPeer;
 import java.io.IOException;

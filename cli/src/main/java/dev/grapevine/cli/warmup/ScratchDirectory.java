@@ -2,7 +2,7 @@ package dev.grapevine.cli.warmup;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.base.files.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;

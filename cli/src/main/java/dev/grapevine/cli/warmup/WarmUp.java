@@ -3,7 +3,7 @@ package dev.grapevine.cli.warmup;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.grapevine.peer.health.WarmUpHold;
+import dev.grapevine.gossipservice.health.WarmUpHold;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.cli.console.WrongUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package dev.grapevine.cli.chaincode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.deploy.PackageFile;
 import dev.grapevine.cli.CommandRun;
@@ -17,7 +18,6 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;

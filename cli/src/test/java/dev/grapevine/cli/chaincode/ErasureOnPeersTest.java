@@ -6,6 +6,7 @@ import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Longs;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
@@ -13,7 +14,6 @@ import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;

@@ -5,12 +5,12 @@ import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.GatewayClient.Call;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import java.io.IOException;

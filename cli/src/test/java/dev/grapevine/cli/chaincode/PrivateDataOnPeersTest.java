@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.PrivateDataKeys;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
@@ -19,7 +20,6 @@ import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.SendCriteria;
 import dev.grapevine.proto.health.Provokes;
-import dev.grapevine.proto.settings.PrivateDataKeys;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.grapevine.cli.channel;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import dev.grapevine.proto.state.KeyState;

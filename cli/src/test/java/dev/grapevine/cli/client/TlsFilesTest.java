@@ -2,7 +2,7 @@ package dev.grapevine.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.grapevine.cli.demo;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

@@ -2,7 +2,7 @@ package dev.grapevine.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Sets;
-import dev.grapevine.cli.BuildVersion;
+import dev.grapevine.base.settings.LedgerKeys;
+import dev.grapevine.base.settings.ServiceKeys;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.cli.console.BuildVersion;
 import dev.grapevine.crypto.msp.MspDirectory;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.CoreYaml;
-import dev.grapevine.proto.settings.LedgerKeys;
-import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;

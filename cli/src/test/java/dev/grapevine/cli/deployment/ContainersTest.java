@@ -4,8 +4,8 @@ import static dev.grapevine.cli.deployment.Manifests.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.cli.BuildVersion;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.cli.console.BuildVersion;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.peer.config.CoreYaml;

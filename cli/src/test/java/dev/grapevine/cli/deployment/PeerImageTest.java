@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.HandmadeChannel;
-import dev.grapevine.ledger.takeover.GoBlockFile;
+import dev.grapevine.migration.takeover.GoBlockFile;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.Closeable;
 import java.io.IOException;

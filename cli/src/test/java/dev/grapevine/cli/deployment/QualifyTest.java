@@ -2,7 +2,7 @@ package dev.grapevine.cli.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Checkout;
+import dev.grapevine.base.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ObjectArrays;
+import dev.grapevine.base.Checkout;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.Checkout;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

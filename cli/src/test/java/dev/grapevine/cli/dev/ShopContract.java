@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Joiner;
 import com.google.common.io.Resources;
-import dev.grapevine.proto.Checkout;
+import dev.grapevine.base.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

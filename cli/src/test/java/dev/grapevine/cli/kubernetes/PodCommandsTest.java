@@ -3,11 +3,11 @@ package dev.grapevine.cli.kubernetes;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.node.TestMembers;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

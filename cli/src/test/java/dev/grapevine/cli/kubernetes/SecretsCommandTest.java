@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
@@ -11,7 +12,6 @@ import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

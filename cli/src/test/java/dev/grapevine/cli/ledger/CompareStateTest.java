@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.ChainSnapshot;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -14,7 +15,6 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

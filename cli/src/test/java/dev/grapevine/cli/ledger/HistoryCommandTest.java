@@ -7,9 +7,9 @@ import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.proto.state.KeyChange;

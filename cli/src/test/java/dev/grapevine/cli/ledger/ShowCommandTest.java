@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.script.Invocation;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
@@ -19,7 +20,6 @@ import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Sha256;
 import io.grpc.stub.StreamObserver;
 import java.io.FilterWriter;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.grapevine.cli.material;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Syncs;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.grapevine.cli.monitoring;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.monitoring.WatchedNetwork.Chaincode;
 import dev.grapevine.cli.monitoring.WatchedNetwork.Peer;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.PrivateFiles;
 import io.grpc.Server;
 import java.io.IOException;
 import java.nio.file.Path;

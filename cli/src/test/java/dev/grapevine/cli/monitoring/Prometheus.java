@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.grapevine.base.Checkout;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

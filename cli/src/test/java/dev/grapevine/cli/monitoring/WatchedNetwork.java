@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.chaincode.script.Invocation;
 import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.cli.CommandRun;
@@ -18,7 +19,6 @@ import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;

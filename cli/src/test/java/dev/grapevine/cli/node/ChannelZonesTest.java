@@ -3,10 +3,10 @@ package dev.grapevine.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.node.doctor.Finding;
-import dev.grapevine.peer.page.PeerLists;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.replication.page.PeerLists;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.grapevine.base.ChildJvm;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.operations.BuildName;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
-import dev.grapevine.proto.ChildJvm;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.net.URI;

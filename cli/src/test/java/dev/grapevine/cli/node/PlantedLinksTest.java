@@ -7,11 +7,11 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.grapevine.base.ChildJvm;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.user.PeerUser;
-import dev.grapevine.proto.ChildJvm;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

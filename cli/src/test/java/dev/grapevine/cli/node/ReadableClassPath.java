@@ -1,6 +1,6 @@
 package dev.grapevine.cli.node;
 
-import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.base.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

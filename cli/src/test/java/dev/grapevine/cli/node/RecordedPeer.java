@@ -3,6 +3,7 @@ package dev.grapevine.cli.node;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.NodeResources;
@@ -14,7 +15,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.admin.ChannelCondition;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,14 +7,14 @@ import static dev.grapevine.cli.node.UsersPeer.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.grapevine.base.ChildJvm;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.GossipPeer;
-import dev.grapevine.proto.ChildJvm;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

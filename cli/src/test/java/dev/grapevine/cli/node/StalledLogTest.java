@@ -2,9 +2,9 @@ package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

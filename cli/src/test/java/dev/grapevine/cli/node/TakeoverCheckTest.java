@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.ledger.takeover.GoPeerLock;
+import dev.grapevine.migration.takeover.GoPeerLock;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
 import dev.grapevine.peer.takeover.TakeoverCheck;

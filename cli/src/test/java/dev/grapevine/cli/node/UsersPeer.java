@@ -3,10 +3,10 @@ package dev.grapevine.cli.node;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.NodeResources;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

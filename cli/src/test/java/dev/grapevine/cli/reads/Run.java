@@ -5,11 +5,11 @@ import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Throwables;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.reads.Outcome.Refusal;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.peer.StoppedPeer;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.reads;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.definition.DefinitionKeys;
@@ -10,7 +11,6 @@ import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.proto.Sha256;
 import java.nio.file.Path;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeValidationInfo;

@@ -1,9 +1,9 @@
 package dev.grapevine.cli.reads;
 
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;

@@ -8,7 +8,7 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.node.Await;
 import dev.grapevine.peer.StoppedPeer;
-import dev.grapevine.peer.agreement.DisagreementFile;
+import dev.grapevine.replication.agreement.DisagreementFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

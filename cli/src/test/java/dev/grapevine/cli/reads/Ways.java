@@ -1,12 +1,12 @@
 package dev.grapevine.cli.reads;
 
+import dev.grapevine.base.Checkout;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.gossipservice.ChannelMember;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.StoppedPeer;
-import dev.grapevine.proto.Checkout;
 import dev.grapevine.services.admin.PeerAdmin;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
@@ -52,7 +52,7 @@ final class Ways {
 
     static Set<String> all() throws IOException, ReflectiveOperationException {
         Set<String> ways = new TreeSet<>();
-        for (String module : List.of("cluster", "gossip-service", "peer-node")) {
+        for (String module : List.of("node", "gossip-service", "peer-node")) {
             for (String source : mainSources(module)) {
                 addServices(source, ways);
                 addFunctions(source, ways);

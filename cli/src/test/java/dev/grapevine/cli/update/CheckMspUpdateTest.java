@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.SignedUpdate;
 import dev.grapevine.crypto.generate.ChangingOrganisation;
@@ -13,6 +12,7 @@ import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.user.UserChoice.Access;
 import dev.grapevine.cli.user.UserChoice.OwnerOf;
 import dev.grapevine.cli.user.UserChoice.Result;

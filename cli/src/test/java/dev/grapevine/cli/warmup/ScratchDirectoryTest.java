@@ -2,7 +2,7 @@ package dev.grapevine.cli.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.base.ChildJvm;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

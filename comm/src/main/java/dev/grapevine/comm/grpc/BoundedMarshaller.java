@@ -1,6 +1,7 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.Message;
+import dev.grapevine.comm.grpc.wire.FrameMarshaller;
 import dev.grapevine.proto.BoundedParser;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;

@@ -6,6 +6,7 @@ import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.comm.grpc.host.ServerNames;
 import dev.grapevine.comm.grpc.tls.DialledHost;
 import dev.grapevine.comm.grpc.tls.TlsContexts;
+import dev.grapevine.comm.grpc.wire.Buffers;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;

@@ -1,11 +1,11 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.StreamEnd;
 import dev.grapevine.comm.grpc.admission.HandshakeByteLimit;
 import dev.grapevine.comm.grpc.tls.Certificates;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Attributes;
 import io.grpc.ClientCall;
 import io.grpc.Grpc;

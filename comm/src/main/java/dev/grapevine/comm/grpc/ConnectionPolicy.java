@@ -4,6 +4,7 @@ import dev.grapevine.comm.grpc.admission.ArrivingMessages;
 import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.comm.grpc.admission.CallStream;
 import dev.grapevine.comm.grpc.window.ReceiveWindow;
+import dev.grapevine.comm.grpc.wire.HeaderTableLimit;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a node dials and keeps its connections to peers, orderers and chaincode services. Every connection resolves its host anew when it is
  * dialled, has a dial timeout, and is closed when a keepalive ping gets no response. The owner of a failed connection opens a new one, after a
- * {@link dev.grapevine.proto.time.Backoff} unless a client is waiting.
+ * {@link dev.grapevine.base.time.Backoff} unless a client is waiting.
  *
  * <p>gRPC repeats only a call of the gateway, and only if the server has certainly not read it, as when it crosses a GOAWAY. The gateway itself
  * would have to assume that an orderer has the transaction.

@@ -1,9 +1,10 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.StreamEnd;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.comm.grpc.wire.FrameMarshaller;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Codec;
 import io.grpc.ConnectivityState;
 import io.grpc.DecompressorRegistry;

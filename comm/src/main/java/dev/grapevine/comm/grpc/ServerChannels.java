@@ -5,6 +5,8 @@ import dev.grapevine.comm.grpc.tls.EngineTrust;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsProvider;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
+import dev.grapevine.comm.grpc.wire.Buffers;
+import dev.grapevine.comm.grpc.wire.HeaderTableLimit;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;

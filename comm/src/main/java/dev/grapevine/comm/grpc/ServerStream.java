@@ -1,11 +1,11 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.StreamEnd;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.grpc.admission.InboundCall;
 import dev.grapevine.comm.grpc.tls.Certificates;
-import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

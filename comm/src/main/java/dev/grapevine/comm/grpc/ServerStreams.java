@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.grpc.admission.InboundCall;
-import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;

@@ -2,13 +2,13 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.comm.grpc.admission.GuardedServer;
+import dev.grapevine.comm.grpc.wire.GossipMethods;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Grpc;

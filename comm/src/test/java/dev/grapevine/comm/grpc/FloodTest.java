@@ -2,8 +2,8 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.Messages;
-import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;

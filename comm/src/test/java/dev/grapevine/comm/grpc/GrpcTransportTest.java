@@ -3,15 +3,15 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.Messages;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.SettingValues;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;

@@ -2,14 +2,15 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.host.ConnectProxy;
 import dev.grapevine.comm.grpc.host.HostResolver;
 import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.settings.SettingValues;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.wire.GossipMethods;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Grpc;

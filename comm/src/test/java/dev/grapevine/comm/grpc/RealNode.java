@@ -1,5 +1,8 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.comm.GossipComm;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
@@ -8,15 +11,12 @@ import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.proto.MemoryBudget;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordingMeters;
-import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.EventLoop;
+import dev.grapevine.proto.metrics.RejectionLog;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.grpc.host.HostResolver;
 import dev.grapevine.comm.grpc.tls.TlsContexts;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolverProvider;

@@ -2,13 +2,13 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ConnectionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.ConnectionKeys;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

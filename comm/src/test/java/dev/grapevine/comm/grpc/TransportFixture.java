@@ -2,12 +2,12 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -3,9 +3,9 @@ package dev.grapevine.comm.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.StreamEnd;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

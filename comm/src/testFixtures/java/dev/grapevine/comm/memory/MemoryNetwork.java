@@ -1,8 +1,8 @@
 package dev.grapevine.comm.memory;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;

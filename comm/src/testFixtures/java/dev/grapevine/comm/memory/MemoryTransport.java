@@ -1,13 +1,13 @@
 package dev.grapevine.comm.memory;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.StreamEnd;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -4,12 +4,12 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignatureSet;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-import dev.grapevine.crypto.GoProtobuf;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.ConfigGroup;

@@ -4,7 +4,6 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.msp.IdemixIdentity;
 import dev.grapevine.crypto.msp.IdemixMsp;
 import dev.grapevine.crypto.msp.Identity;
@@ -12,6 +11,7 @@ import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;

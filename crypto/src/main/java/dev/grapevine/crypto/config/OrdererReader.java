@@ -3,7 +3,7 @@ package dev.grapevine.crypto.config;
 import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.GoDuration;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import java.time.Duration;

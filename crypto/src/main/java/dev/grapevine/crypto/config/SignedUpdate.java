@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import java.util.Collections;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;

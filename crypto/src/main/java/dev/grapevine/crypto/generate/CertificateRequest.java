@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

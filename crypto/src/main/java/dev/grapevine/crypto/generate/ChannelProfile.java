@@ -1,10 +1,10 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.base.yaml.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

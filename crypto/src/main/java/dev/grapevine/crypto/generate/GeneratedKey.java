@@ -1,9 +1,9 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.BouncyCastle;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;

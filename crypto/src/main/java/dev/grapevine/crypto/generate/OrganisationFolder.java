@@ -1,11 +1,11 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.crypto.msp.NodeRole;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

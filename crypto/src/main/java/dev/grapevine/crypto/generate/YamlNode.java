@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.generate;
 
-import dev.grapevine.crypto.yaml.ProbableKey;
-import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.base.yaml.ProbableKey;
+import dev.grapevine.base.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

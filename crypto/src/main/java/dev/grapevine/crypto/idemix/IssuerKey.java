@@ -3,8 +3,8 @@ package dev.grapevine.crypto.idemix;
 import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
 import org.apache.milagro.amcl.FP256BN.BIG;

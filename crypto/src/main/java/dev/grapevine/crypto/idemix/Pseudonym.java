@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
 import java.math.BigInteger;

@@ -2,8 +2,8 @@ package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.proto.RefusedException;
 import java.util.List;
 import java.util.Objects;

@@ -5,8 +5,8 @@ import static dev.grapevine.crypto.sign.DerCursor.SET;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.sign.DerCursor;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.RefusedException;
 import java.util.ArrayList;
 import java.util.List;

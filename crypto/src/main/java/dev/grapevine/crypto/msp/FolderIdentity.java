@@ -1,12 +1,12 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.msp.X509SigningIdentity.KeyFile;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PkiId;

@@ -3,7 +3,6 @@ package dev.grapevine.crypto.msp;
 import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.IssuerKey;
 import dev.grapevine.crypto.idemix.WireMessage;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
@@ -11,6 +10,7 @@ import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.crypto.sign.KnownSignatures;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;

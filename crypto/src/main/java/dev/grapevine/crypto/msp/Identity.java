@@ -1,6 +1,8 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.crypto.sign.SignatureBatch;
@@ -9,8 +11,6 @@ import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.cache.DigestCache;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

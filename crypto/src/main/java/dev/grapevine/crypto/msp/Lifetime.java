@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import dev.grapevine.proto.Verdict;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

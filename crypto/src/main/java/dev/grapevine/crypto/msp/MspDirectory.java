@@ -1,14 +1,14 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.yaml.ProbableKey;
-import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.yaml.ProbableKey;
+import dev.grapevine.base.yaml.YamlText;
 import dev.grapevine.proto.RefusedException;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import java.util.ArrayDeque;

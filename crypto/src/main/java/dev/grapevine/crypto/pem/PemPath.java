@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.pem;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

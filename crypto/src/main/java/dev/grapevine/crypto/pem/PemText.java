@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.pem;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.pem;
 
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.grapevine.crypto.pkcs11;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.PayloadSigner;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.grapevine.crypto.pkcs11;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.Completions;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.PayloadSigner;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.RemoteKey;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.Completions;
 import java.math.BigInteger;
 import java.security.interfaces.ECPublicKey;
 import java.time.Duration;

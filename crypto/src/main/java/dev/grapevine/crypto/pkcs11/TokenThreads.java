@@ -1,6 +1,6 @@
 package dev.grapevine.crypto.pkcs11;
 
-import dev.grapevine.proto.time.Pool;
+import dev.grapevine.base.time.Pool;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

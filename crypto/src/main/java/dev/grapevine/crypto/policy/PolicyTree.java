@@ -2,7 +2,7 @@ package dev.grapevine.crypto.policy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;

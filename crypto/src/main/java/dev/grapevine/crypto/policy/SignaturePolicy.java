@@ -4,7 +4,7 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;

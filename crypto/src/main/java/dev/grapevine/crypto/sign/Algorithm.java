@@ -1,6 +1,6 @@
 package dev.grapevine.crypto.sign;
 
-import dev.grapevine.proto.cache.PerThread;
+import dev.grapevine.base.cache.PerThread;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.Signature;

@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.sign;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.PayloadSigner;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.InvalidKeyException;

@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.sign;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
 import java.lang.ref.WeakReference;
 import java.security.interfaces.ECPublicKey;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.sign;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.BoundedMap;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.Sha256;
 import java.util.Collections;
 import java.util.Map;
 

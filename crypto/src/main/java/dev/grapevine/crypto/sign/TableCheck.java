@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.sign;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.cache.PerThread;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.cache.PerThread;
 import java.math.BigInteger;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECParameterSpec;

@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.sign;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.Provider;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.MadeChannel;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.ConfigChange;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Verdict;
 import java.time.Duration;
 import java.util.List;

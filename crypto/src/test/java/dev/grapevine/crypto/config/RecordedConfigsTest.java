@@ -3,10 +3,10 @@ package dev.grapevine.crypto.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.crypto.RecordedChannel;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;

@@ -6,6 +6,7 @@ import static dev.grapevine.crypto.msp.Organisation.serialized;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.Revocation;
@@ -15,7 +16,6 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.time.Instant;
 import java.util.List;

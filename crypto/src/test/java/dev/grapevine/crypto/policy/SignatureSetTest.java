@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.MadeChannel;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import java.util.Collections;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;

@@ -3,8 +3,8 @@ package dev.grapevine.crypto.sign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.PayloadVerifier;
-import dev.grapevine.proto.Sha256;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Random;

@@ -1,8 +1,8 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;

@@ -2,15 +2,15 @@ package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.FieldCursor;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.msp.IdemixMsp;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.RefusedException;
-import dev.grapevine.proto.Sha256;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.grapevine.discovery.liveness;
 
-import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

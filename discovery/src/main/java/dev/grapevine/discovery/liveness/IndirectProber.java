@@ -1,8 +1,8 @@
 package dev.grapevine.discovery.liveness;
 
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.grapevine.discovery.liveness;
 
-import dev.grapevine.proto.Check;
-import dev.grapevine.proto.GoDuration;
+import dev.grapevine.base.Check;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;

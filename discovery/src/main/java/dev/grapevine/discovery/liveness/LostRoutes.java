@@ -1,18 +1,18 @@
 package dev.grapevine.discovery.liveness;
 
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.Comm;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Probe;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.health.Severity;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

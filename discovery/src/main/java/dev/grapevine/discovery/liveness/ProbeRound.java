@@ -1,7 +1,7 @@
 package dev.grapevine.discovery.liveness;
 
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Alarm;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,10 +3,10 @@ package dev.grapevine.discovery.liveness;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_PROBES;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_SELF_DOUBT;
 
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

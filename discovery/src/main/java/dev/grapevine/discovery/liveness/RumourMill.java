@@ -4,13 +4,13 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LIVENESS_RUMOURS_SENT;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Rumours;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

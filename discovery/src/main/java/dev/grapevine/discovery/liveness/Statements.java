@@ -1,11 +1,11 @@
 package dev.grapevine.discovery.liveness;
 
+import dev.grapevine.base.time.Pending;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Accusation;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Farewell;
-import dev.grapevine.proto.time.Pending;
 
 /** Makes our own statements. */
 record Statements(PkiId self, LivenessPorts ports) {

@@ -3,7 +3,7 @@ package dev.grapevine.discovery.liveness;
 import static dev.grapevine.discovery.liveness.Peers.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.base.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

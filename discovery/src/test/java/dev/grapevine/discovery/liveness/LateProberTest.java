@@ -3,10 +3,10 @@ package dev.grapevine.discovery.liveness;
 import static dev.grapevine.discovery.liveness.Peers.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.grapevine.discovery.liveness;
 import static dev.grapevine.discovery.liveness.Peers.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 class ProbeRoundTest {

@@ -1,12 +1,12 @@
 package dev.grapevine.discovery.liveness;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Pending;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.time.Pending;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -4,8 +4,8 @@ import static dev.grapevine.discovery.liveness.Peers.peer;
 import static dev.grapevine.discovery.liveness.Peers.rumour;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

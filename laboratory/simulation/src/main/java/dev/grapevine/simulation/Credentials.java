@@ -1,7 +1,7 @@
 package dev.grapevine.simulation;
 
-import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.peer.replication.ChannelTrust;
+import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.gossipservice.replication.ChannelTrust;
 import dev.grapevine.proto.MspId;
 
 /** The identities of the peers of a simulation, and their trust in each other. */

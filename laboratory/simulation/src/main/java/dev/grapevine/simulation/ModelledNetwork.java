@@ -1,10 +1,10 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.discovery.AnchorPeer;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.grapevine.simulation;
 
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.discovery.AnchorPeer;
-import dev.grapevine.peer.assembly.ReplicationReader;
+import dev.grapevine.gossipservice.assembly.ReplicationReader;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.util.List;
 import java.util.Locale;
 

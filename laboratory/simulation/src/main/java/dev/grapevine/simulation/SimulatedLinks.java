@@ -1,12 +1,12 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault.Direction;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;

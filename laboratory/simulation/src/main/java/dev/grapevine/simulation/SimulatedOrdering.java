@@ -2,10 +2,10 @@ package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import dev.grapevine.state.deliver.OrderingNodes;

@@ -4,7 +4,7 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Random;

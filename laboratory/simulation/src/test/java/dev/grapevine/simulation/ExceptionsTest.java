@@ -2,7 +2,7 @@ package dev.grapevine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

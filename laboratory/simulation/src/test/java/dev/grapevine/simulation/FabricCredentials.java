@@ -1,12 +1,12 @@
 package dev.grapevine.simulation;
 
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.peer.replication.ChannelTrust;
-import dev.grapevine.peer.trust.ConfiguredTrust;
+import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.gossipservice.replication.ChannelTrust;
+import dev.grapevine.gossipservice.trust.ConfiguredTrust;
 import dev.grapevine.proto.MspId;
 import java.nio.file.Path;
 import java.util.Locale;

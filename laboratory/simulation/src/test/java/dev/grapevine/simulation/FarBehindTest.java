@@ -4,13 +4,13 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
-import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault;
 import dev.grapevine.state.Lag;
 import dev.grapevine.state.Ledger;

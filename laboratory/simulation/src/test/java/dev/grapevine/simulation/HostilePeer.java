@@ -1,13 +1,13 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.StreamEnd;
 import dev.grapevine.comm.memory.MemoryTransport;
-import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.ConnEstablish;

@@ -4,7 +4,7 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.base.settings.DeliveryKeys;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -3,13 +3,13 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryTransport;
-import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.Fault.Direction;
 import dev.grapevine.state.Ledger;
 import java.time.Duration;

@@ -3,12 +3,12 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;

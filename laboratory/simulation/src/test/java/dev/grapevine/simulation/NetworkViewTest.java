@@ -2,16 +2,16 @@ package dev.grapevine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.health.MemberFindings;
-import dev.grapevine.peer.page.NetworkView;
-import dev.grapevine.peer.page.PeerFields;
-import dev.grapevine.peer.page.PeerLists;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.gossipservice.health.MemberFindings;
 import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.health.HealthFinding;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.replication.page.NetworkView;
+import dev.grapevine.replication.page.PeerFields;
+import dev.grapevine.replication.page.PeerLists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.grapevine.simulation;
 
-import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

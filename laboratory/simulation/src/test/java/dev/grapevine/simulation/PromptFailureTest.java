@@ -4,8 +4,8 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ExtensionKeys;
 import dev.grapevine.comm.memory.DeadAddress;
-import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,16 +1,16 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.PooledWorkers;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.data.DataStorage;
+import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.node.MemberPorts;
-import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.PooledWorkers;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.OrdererStream;
 import java.lang.reflect.InvocationTargetException;

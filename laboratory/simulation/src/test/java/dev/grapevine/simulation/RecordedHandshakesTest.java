@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.RecordedNetwork;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.grapevine.simulation;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ExtensionKeys;
 import dev.grapevine.data.CounterShares;
 import dev.grapevine.data.Scope;
 import dev.grapevine.data.SharedEntries;
-import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -4,10 +4,10 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static dev.grapevine.simulation.Scenario.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.Capability;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

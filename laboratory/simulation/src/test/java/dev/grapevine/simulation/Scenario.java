@@ -3,11 +3,11 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;

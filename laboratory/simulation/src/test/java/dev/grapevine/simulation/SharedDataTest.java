@@ -3,6 +3,7 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ExtensionKeys;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Reading;
 import dev.grapevine.data.Scope;
@@ -11,7 +12,6 @@ import dev.grapevine.data.lease.Lease;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.LeaseVotes;
-import dev.grapevine.proto.settings.ExtensionKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

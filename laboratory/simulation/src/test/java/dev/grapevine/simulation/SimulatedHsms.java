@@ -1,13 +1,13 @@
 package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.time.VirtualTime;
+import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.node.MemberPorts;
-import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RemoteKey;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.state.Ledger;
 import java.time.Duration;
 import java.util.HashSet;

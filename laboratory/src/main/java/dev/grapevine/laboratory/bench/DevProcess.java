@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.Installation;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.Installation;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.crypto.network.MemberFiles;

@@ -2,14 +2,14 @@ package dev.grapevine.laboratory.bench;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.EndorserClient;
 import dev.grapevine.cli.client.LifecycleClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.orderer.DevelopmentOrderer;

@@ -1,11 +1,11 @@
 package dev.grapevine.laboratory.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
-import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.simulation.bench.ProcessLoad;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.proto.ChannelId;

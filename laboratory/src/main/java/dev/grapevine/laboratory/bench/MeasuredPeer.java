@@ -2,12 +2,12 @@ package dev.grapevine.laboratory.bench;
 
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.PeerStatus;
 import dev.grapevine.crypto.network.MemberFiles;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.Installation;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.Installation;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package dev.grapevine.laboratory.bench;
 
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import io.grpc.Status;

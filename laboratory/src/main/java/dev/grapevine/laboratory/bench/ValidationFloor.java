@@ -1,8 +1,9 @@
 package dev.grapevine.laboratory.bench;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
@@ -10,7 +11,6 @@ import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.TransactionParser;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

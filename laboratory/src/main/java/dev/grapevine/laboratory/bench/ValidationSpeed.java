@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.simulation.bench.ProcessLoad;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.recording;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 
 /** Thrown at the first thing that is not as it was recorded. */
 final class Difference extends RuntimeException {

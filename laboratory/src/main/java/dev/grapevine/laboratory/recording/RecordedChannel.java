@@ -1,8 +1,9 @@
 package dev.grapevine.laboratory.recording;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.ClaimedTime;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.Replay;
@@ -25,7 +26,6 @@ import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.ClaimedTime;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

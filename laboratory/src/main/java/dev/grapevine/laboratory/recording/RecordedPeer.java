@@ -23,7 +23,7 @@ import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.proto.Meters;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.simulate;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.simulation.run.Simulation;
 import dev.grapevine.simulation.scenario.Scenario;
 import dev.grapevine.simulation.scenario.ScenarioException;

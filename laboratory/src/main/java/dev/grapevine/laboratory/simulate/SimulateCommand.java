@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory.simulate;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Laboratory;
-import dev.grapevine.cli.Output;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Laboratory;
+import dev.grapevine.cli.console.Output;
 import dev.grapevine.simulation.report.HtmlReport;
 import dev.grapevine.simulation.run.Outcome;
 import dev.grapevine.simulation.run.Simulation;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.simulate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.simulation.Distribution;
 import dev.grapevine.simulation.run.Outcome;
 import java.time.Duration;

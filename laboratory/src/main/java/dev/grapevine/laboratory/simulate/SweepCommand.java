@@ -2,10 +2,10 @@ package dev.grapevine.laboratory.simulate;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Laboratory;
-import dev.grapevine.cli.Output;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Laboratory;
+import dev.grapevine.cli.console.Output;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.simulation.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.grapevine.laboratory.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.PruneRequest;

@@ -1,13 +1,13 @@
 package dev.grapevine.chaincode;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.json.GoJson;
 import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.chaincode.server.PeerConnection;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.json.GoJson;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;

@@ -1,6 +1,7 @@
 package dev.grapevine.docker;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.Archive;
@@ -10,7 +11,6 @@ import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.chaincode.server.PeerConnection;
 import dev.grapevine.chaincode.server.Registration;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;

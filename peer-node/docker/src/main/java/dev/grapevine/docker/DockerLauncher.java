@@ -2,13 +2,13 @@ package dev.grapevine.docker;
 
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.DOCKERCONTROLLER_CHAINCODE_CONTAINER_BUILD_DURATION;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.launch.Build;
 import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.grapevine.docker;
 
+import dev.grapevine.base.settings.DockerKeys;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
-import dev.grapevine.proto.settings.DockerKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.grapevine.docker;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.chaincode.launch.ProgramOutput;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

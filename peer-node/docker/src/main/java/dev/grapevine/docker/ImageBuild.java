@@ -1,11 +1,11 @@
 package dev.grapevine.docker;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.LauncherContext;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.grapevine.docker;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package dev.grapevine.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.ServerSocket;

@@ -1,7 +1,7 @@
 package dev.grapevine.docker;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.base.json.GoJson;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

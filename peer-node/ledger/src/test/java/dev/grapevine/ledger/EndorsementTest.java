@@ -16,8 +16,8 @@ import static org.hyperledger.fabric.protos.peer.TxValidationCode.MVCC_READ_CONF
 import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;

@@ -7,9 +7,9 @@ import static org.hyperledger.fabric.protos.peer.TxValidationCode.MVCC_READ_CONF
 import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.Sha256;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataEntry;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWriteHash;

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.idemix.IdemixClient;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.form.UndecidableException;
 import java.util.List;

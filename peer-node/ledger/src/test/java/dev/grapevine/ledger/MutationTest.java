@@ -70,7 +70,7 @@ class MutationTest {
     /** A transaction with one change in one of its layers, signed over that change. */
     private Envelope transaction() throws Exception {
         TransactionDraft draft = draft();
-        List<dev.grapevine.crypto.SigningIdentity> endorsers = List.of(PEER1, PEER2);
+        List<dev.grapevine.crypto.sign.SigningIdentity> endorsers = List.of(PEER1, PEER2);
         switch (random.nextInt(6)) {
             case 0 -> draft.action().setResults(mutated(draft.action().getResults()));
             case 1 ->

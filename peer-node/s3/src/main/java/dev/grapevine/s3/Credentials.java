@@ -1,8 +1,8 @@
 package dev.grapevine.s3;
 
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.S3Keys;
-import dev.grapevine.proto.settings.ValueSource;
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.S3Keys;
+import dev.grapevine.base.settings.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.grapevine.s3;
 
-import dev.grapevine.proto.time.Completions;
-import dev.grapevine.proto.time.Pool;
+import dev.grapevine.base.time.Completions;
+import dev.grapevine.base.time.Pool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;

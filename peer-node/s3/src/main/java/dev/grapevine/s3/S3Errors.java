@@ -1,6 +1,6 @@
 package dev.grapevine.s3;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.NoSuchFileException;

@@ -1,12 +1,12 @@
 package dev.grapevine.s3;
 
+import dev.grapevine.base.settings.S3Keys;
+import dev.grapevine.base.settings.ValueSource;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.pem.SystemCas;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.archive.S3Provider;
-import dev.grapevine.proto.settings.S3Keys;
-import dev.grapevine.proto.settings.ValueSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.grapevine.s3;
 
-import dev.grapevine.proto.GoDuration;
+import dev.grapevine.base.GoDuration;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.http.HttpTimeoutException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.grapevine.base.settings.S3Keys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.ledger.archive.ObjectStore;
-import dev.grapevine.proto.settings.S3Keys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.grapevine.base.settings.S3Keys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.SubjectTemplate;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.ledger.archive.ObjectStore;
-import dev.grapevine.proto.settings.S3Keys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -3,10 +3,10 @@ package dev.grapevine.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.base.settings.S3Keys;
 import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.archive.S3Provider;
-import dev.grapevine.proto.settings.S3Keys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,7 @@ package dev.grapevine.services;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.Access;
-import dev.grapevine.cluster.admin.MemberAdmin;
+import dev.grapevine.cluster.MemberAdmin;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;

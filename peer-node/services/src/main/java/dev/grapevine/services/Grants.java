@@ -1,13 +1,13 @@
 package dev.grapevine.services;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.Msps;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignatureSet;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.cache.DigestCache;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

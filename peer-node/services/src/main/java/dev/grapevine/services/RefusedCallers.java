@@ -2,7 +2,7 @@ package dev.grapevine.services;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import dev.grapevine.proto.Rejection;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;

@@ -1,10 +1,10 @@
 package dev.grapevine.services;
 
+import dev.grapevine.base.time.Completions;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.node.NotRunningException;
-import dev.grapevine.proto.time.Completions;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.CancellationException;

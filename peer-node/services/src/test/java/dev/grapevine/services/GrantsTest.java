@@ -4,9 +4,9 @@ import static dev.grapevine.ledger.HandmadeChannel.CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.ledger.HandmadeChannel;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.junit.jupiter.api.Test;
 

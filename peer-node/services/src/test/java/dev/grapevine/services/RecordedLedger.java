@@ -1,5 +1,6 @@
 package dev.grapevine.services;
 
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -19,7 +20,6 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.ChaincodeStatus;
-import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.services.admin.LedgerOperations;
 import dev.grapevine.services.admin.LocalAdmin;
 import dev.grapevine.services.admin.PeerAdmin;

@@ -1,13 +1,13 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.LedgerKeys;
+import dev.grapevine.base.settings.S3Keys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.archive.S3Provider;
 import dev.grapevine.node.config.Settings;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.LedgerKeys;
-import dev.grapevine.proto.settings.S3Keys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.proto.api.PublicApi;
-import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.DockerKeys;
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.PeerKeys;
+import dev.grapevine.base.settings.ValueSource;
 import dev.grapevine.docker.DockerSettings;
 import dev.grapevine.node.config.YamlTree;
-import dev.grapevine.proto.settings.DockerKeys;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.PeerKeys;
-import dev.grapevine.proto.settings.ValueSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.LedgerKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

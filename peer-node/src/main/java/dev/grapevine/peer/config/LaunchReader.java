@@ -1,6 +1,12 @@
 package dev.grapevine.peer.config;
 
 import com.google.common.collect.Comparators;
+import dev.grapevine.base.settings.ChaincodeKeys;
+import dev.grapevine.base.settings.DockerKeys;
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.PeerKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.TlsKeys;
 import dev.grapevine.chaincode.builder.ExternalBuilder;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.chaincode.server.ServerSettings;
@@ -9,12 +15,6 @@ import dev.grapevine.node.config.Addresses;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.settings.ChaincodeKeys;
-import dev.grapevine.proto.settings.DockerKeys;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.PeerKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.TlsKeys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.LedgerKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.PeerBackup;
@@ -10,10 +12,8 @@ import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.HistoryMode;
-import dev.grapevine.ledger.takeover.PrivateDataTakeover;
+import dev.grapevine.migration.takeover.PrivateDataTakeover;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.settings.LedgerKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 

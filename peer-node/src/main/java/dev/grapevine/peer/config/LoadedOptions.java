@@ -1,9 +1,9 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.Key;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.node.NodeOptions;
-import dev.grapevine.proto.settings.Key;
-import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 

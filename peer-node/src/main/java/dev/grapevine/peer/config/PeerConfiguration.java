@@ -1,11 +1,11 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
-import dev.grapevine.proto.settings.SettingValues;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.grapevine.peer.config;
 
+import dev.grapevine.base.settings.ChaincodeKeys;
+import dev.grapevine.base.settings.LedgerKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.gossipservice.assembly.ReplicationReader;
 import dev.grapevine.node.config.Settings;
-import dev.grapevine.peer.assembly.ReplicationReader;
-import dev.grapevine.proto.settings.ChaincodeKeys;
-import dev.grapevine.proto.settings.LedgerKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 /**
  * Reads a peer's {@code core.yaml} and the {@code CORE_…} variables into immutable records. The package
- * {@code dev.grapevine.proto.settings} declares the keys.
+ * {@code dev.grapevine.base.settings} declares the keys.
  */
 @NullMarked
 package dev.grapevine.peer.config;

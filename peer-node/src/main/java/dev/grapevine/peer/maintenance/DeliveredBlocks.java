@@ -1,6 +1,8 @@
 package dev.grapevine.peer.maintenance;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.BlockVerdict;
@@ -11,8 +13,6 @@ import dev.grapevine.node.NodeOptions;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.AddressOverride;
 import dev.grapevine.state.deliver.DeliverConfig;

@@ -1,5 +1,7 @@
 package dev.grapevine.peer.maintenance;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Completions;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.PurgedBackups;
 import dev.grapevine.ledger.backup.UnfinishedBackup;
@@ -7,16 +9,14 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
-import dev.grapevine.ledger.takeover.GoPeerErasure;
+import dev.grapevine.migration.takeover.GoPeerErasure;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.EraseRequest;
 import dev.grapevine.proto.admin.EraseResult;
 import dev.grapevine.proto.admin.ErasureStatus;
-import dev.grapevine.proto.time.Completions;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package dev.grapevine.peer.maintenance;
 
+import dev.grapevine.base.settings.LedgerKeys;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.peer.config.LedgerSettings;
@@ -11,8 +13,6 @@ import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.health.HealthFinding;
-import dev.grapevine.proto.settings.LedgerKeys;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.admin.LedgerOperations;

@@ -1,5 +1,8 @@
 package dev.grapevine.peer.maintenance;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -9,15 +12,12 @@ import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.PruneResult;
 import dev.grapevine.proto.admin.RebindRequest;
 import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;

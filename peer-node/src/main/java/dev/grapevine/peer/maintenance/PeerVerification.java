@@ -2,6 +2,10 @@ package dev.grapevine.peer.maintenance;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERIFIED_TIMESTAMP_SECONDS;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.ledger.audit.AuditPosition;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.audit.Pace;
@@ -12,16 +16,12 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PrivateStateAudit;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.services.NotJoinedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;

@@ -1,5 +1,7 @@
 package dev.grapevine.peer.maintenance;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.PackageFiles;
@@ -14,14 +16,12 @@ import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
 import dev.grapevine.proto.admin.RepairedLedgerOrBuilder;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.grapevine.peer.maintenance;
 
 import static dev.grapevine.ledger.lifecycle.Operation.ROLLBACK;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -10,9 +11,8 @@ import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
-import dev.grapevine.ledger.takeover.Takeover;
+import dev.grapevine.migration.takeover.Takeover;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.util.ArrayList;

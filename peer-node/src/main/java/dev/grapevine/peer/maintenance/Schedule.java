@@ -1,6 +1,6 @@
 package dev.grapevine.peer.maintenance;
 
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;

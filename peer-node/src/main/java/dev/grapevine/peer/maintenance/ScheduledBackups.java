@@ -2,9 +2,9 @@ package dev.grapevine.peer.maintenance;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BACKUP_DUE_TIMESTAMP_SECONDS;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.health.HealthFinding;

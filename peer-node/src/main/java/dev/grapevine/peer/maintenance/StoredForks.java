@@ -2,9 +2,9 @@ package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.peer.agreement.DisagreementFile;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.replication.agreement.DisagreementFile;
 
 /** Makes a fork known while its ledger is closed, so that it restricts a backup, and a snapshot that resumes at the opening. */
 public final class StoredForks {

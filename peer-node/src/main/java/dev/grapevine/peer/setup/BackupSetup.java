@@ -1,6 +1,8 @@
 package dev.grapevine.peer.setup;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.settings.ServiceKeys;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.BackupSeed;
 import dev.grapevine.node.NodeRuntime;
@@ -9,8 +11,6 @@ import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.files.FileLookup;
-import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

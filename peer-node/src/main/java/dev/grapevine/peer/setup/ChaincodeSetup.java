@@ -1,15 +1,15 @@
 package dev.grapevine.peer.setup;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Completions;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.Installer;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Completions;
-import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

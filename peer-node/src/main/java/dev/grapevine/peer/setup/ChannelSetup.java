@@ -1,15 +1,15 @@
 package dev.grapevine.peer.setup;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.ServiceKeys;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.ledger.lifecycle.Phase;
-import dev.grapevine.ledger.takeover.Takeover;
+import dev.grapevine.migration.takeover.Takeover;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.settings.ServiceKeys;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.grapevine.peer.setup;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.ServiceKeys;
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

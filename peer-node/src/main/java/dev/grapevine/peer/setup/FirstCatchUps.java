@@ -1,9 +1,9 @@
 package dev.grapevine.peer.setup;
 
+import dev.grapevine.gossipservice.health.FirstCatchUp;
+import dev.grapevine.gossipservice.replication.PeerNode;
 import dev.grapevine.ledger.backup.RestoreMark;
 import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.peer.health.FirstCatchUp;
-import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;

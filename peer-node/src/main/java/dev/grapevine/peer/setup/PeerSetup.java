@@ -1,13 +1,13 @@
 package dev.grapevine.peer.setup;
 
-import dev.grapevine.ledger.takeover.Takeover;
+import dev.grapevine.base.settings.ServiceKeys;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.gossipservice.health.FirstCatchUp;
+import dev.grapevine.gossipservice.replication.PeerNode;
+import dev.grapevine.migration.takeover.Takeover;
 import dev.grapevine.peer.config.LoadedOptions;
-import dev.grapevine.peer.health.FirstCatchUp;
-import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.health.HealthFinding;
-import dev.grapevine.proto.settings.ServiceKeys;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;

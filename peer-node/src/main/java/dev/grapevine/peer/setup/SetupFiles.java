@@ -2,11 +2,11 @@ package dev.grapevine.peer.setup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.grapevine.peer.setup;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.grapevine.peer.standalone;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.TlsConfiguration;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

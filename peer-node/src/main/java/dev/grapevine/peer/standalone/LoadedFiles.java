@@ -1,19 +1,19 @@
 package dev.grapevine.peer.standalone;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.settings.ServiceKeys;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.settings.ServiceKeys;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;

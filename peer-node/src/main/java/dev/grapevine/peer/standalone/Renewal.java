@@ -2,6 +2,7 @@ package dev.grapevine.peer.standalone;
 
 import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
@@ -13,7 +14,6 @@ import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.MembershipKeys;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

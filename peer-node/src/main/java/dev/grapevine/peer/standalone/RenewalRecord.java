@@ -1,8 +1,8 @@
 package dev.grapevine.peer.standalone;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

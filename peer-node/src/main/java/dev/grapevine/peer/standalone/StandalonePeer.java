@@ -1,10 +1,13 @@
 package dev.grapevine.peer.standalone;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.ServiceKeys;
 import dev.grapevine.crypto.ValidIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.gossipservice.health.WarmUpHold;
 import dev.grapevine.node.NodeOperations;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
@@ -20,13 +23,10 @@ import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
-import dev.grapevine.peer.health.WarmUpHold;
 import dev.grapevine.peer.setup.PeerSetup;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;

@@ -1,9 +1,9 @@
 package dev.grapevine.peer.takeover;
 
-import dev.grapevine.ledger.takeover.ChannelSurvey;
-import dev.grapevine.ledger.takeover.GoPeerChains;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.migration.takeover.ChannelSurvey;
+import dev.grapevine.migration.takeover.GoPeerChains;
 import dev.grapevine.node.doctor.Finding;
-import dev.grapevine.proto.files.FileLookup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

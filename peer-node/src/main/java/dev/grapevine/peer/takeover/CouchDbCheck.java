@@ -1,13 +1,13 @@
 package dev.grapevine.peer.takeover;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.document.Json;
 import dev.grapevine.ledger.document.JsonReader;
 import dev.grapevine.ledger.document.JsonWriter;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.doctor.Finding;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

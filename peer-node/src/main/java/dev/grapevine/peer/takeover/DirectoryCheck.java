@@ -1,7 +1,7 @@
 package dev.grapevine.peer.takeover;
 
 import dev.grapevine.ledger.rocks.LedgerFile;
-import dev.grapevine.ledger.takeover.GoPeerSurvey;
+import dev.grapevine.migration.takeover.GoPeerSurvey;
 import dev.grapevine.node.doctor.Finding;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;

@@ -1,5 +1,7 @@
 package dev.grapevine.peer.takeover;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.chaincode.builder.BuilderSurvey;
 import dev.grapevine.chaincode.builder.ExternalBuilder;
 import dev.grapevine.chaincode.connection.ServiceAddress;
@@ -13,8 +15,6 @@ import dev.grapevine.docker.DockerSettings;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.PeerConfiguration;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

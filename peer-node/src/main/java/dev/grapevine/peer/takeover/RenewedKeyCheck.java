@@ -1,6 +1,6 @@
 package dev.grapevine.peer.takeover;
 
-import dev.grapevine.ledger.takeover.RenewedKeys.Renewed;
+import dev.grapevine.migration.takeover.RenewedKeys.Renewed;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;

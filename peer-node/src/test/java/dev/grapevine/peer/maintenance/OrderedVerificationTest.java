@@ -2,9 +2,9 @@ package dev.grapevine.peer.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Syncs;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Syncs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

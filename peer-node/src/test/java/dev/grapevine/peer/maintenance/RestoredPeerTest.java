@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Longs;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
@@ -16,7 +17,6 @@ import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.TestNetwork;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;

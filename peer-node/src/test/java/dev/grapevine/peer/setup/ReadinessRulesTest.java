@@ -2,12 +2,12 @@ package dev.grapevine.peer.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
+import dev.grapevine.gossipservice.health.ReadinessRules;
+import dev.grapevine.gossipservice.health.Sibling;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.peer.health.ReadinessRules;
-import dev.grapevine.peer.health.Sibling;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.health.Severity;

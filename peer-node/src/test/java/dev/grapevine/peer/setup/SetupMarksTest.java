@@ -2,8 +2,8 @@ package dev.grapevine.peer.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Syncs;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Syncs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

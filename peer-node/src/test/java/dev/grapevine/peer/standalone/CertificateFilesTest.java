@@ -3,10 +3,10 @@ package dev.grapevine.peer.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.node.EnrolledTls;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.config.NodeConfiguration;
-import dev.grapevine.proto.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.grapevine.proto.compression;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.base.large.LargeArrays;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.base.large.LargeArrays;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;

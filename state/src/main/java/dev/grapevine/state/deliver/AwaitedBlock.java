@@ -1,6 +1,6 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.time.Scheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Scheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

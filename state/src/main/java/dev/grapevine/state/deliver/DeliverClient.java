@@ -1,11 +1,11 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.PeriodicTasks;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.PeriodicTasks;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.Check;
-import dev.grapevine.proto.GoDuration;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.SettingsView;
+import dev.grapevine.base.Check;
+import dev.grapevine.base.GoDuration;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.SettingsView;
 import java.time.Duration;
 import java.util.List;
 

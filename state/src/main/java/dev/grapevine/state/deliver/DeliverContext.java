@@ -1,14 +1,14 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.memory.SharedBytes;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.Workers;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.Workers;
+import dev.grapevine.proto.metrics.RejectionLog;
 import dev.grapevine.state.OrdererStream;
 
 /**

@@ -1,7 +1,7 @@
 package dev.grapevine.state.deliver;
 
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.GoDuration;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import org.slf4j.Logger;

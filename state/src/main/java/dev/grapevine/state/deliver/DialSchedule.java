@@ -1,7 +1,7 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.time.Backoff;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.time.Backoff;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

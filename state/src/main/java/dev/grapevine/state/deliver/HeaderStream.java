@@ -1,11 +1,11 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;

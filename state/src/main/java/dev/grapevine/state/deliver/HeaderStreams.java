@@ -1,6 +1,6 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.base.time.Alarm;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;

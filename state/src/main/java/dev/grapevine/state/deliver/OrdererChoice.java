@@ -1,6 +1,6 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.time.Backoff;
+import dev.grapevine.base.time.Backoff;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.BoundedMap;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;

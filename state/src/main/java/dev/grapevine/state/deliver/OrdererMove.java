@@ -1,9 +1,9 @@
 package dev.grapevine.state.deliver;
 
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.List;

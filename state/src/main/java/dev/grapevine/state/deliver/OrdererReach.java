@@ -1,8 +1,8 @@
 package dev.grapevine.state.deliver;
 
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.HashMap;

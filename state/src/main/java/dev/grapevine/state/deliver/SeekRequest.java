@@ -2,7 +2,7 @@ package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.time.Pending;
+import dev.grapevine.base.time.Pending;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Instant;

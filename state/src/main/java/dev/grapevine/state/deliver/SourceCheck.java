@@ -1,8 +1,8 @@
 package dev.grapevine.state.deliver;
 
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.grapevine.state.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.base.time.VirtualTime;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.MemoryBudget;
-import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.SharedBytes;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.memory.SharedBytes;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.proto.metrics.RejectionLog;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Status;

@@ -4,8 +4,8 @@ import static dev.grapevine.state.deliver.ScriptedOrderers.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.List;

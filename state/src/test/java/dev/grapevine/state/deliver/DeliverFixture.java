@@ -1,19 +1,19 @@
 package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.memory.SharedBytes;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.SharedBytes;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.proto.metrics.RejectionLog;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.ConfigurationGate;
 import dev.grapevine.state.InMemoryLedger;

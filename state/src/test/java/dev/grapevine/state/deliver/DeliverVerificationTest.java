@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.memory.MemoryBudget;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Rejection;
 import java.time.Duration;
 import java.util.ArrayList;

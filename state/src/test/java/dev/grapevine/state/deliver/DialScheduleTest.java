@@ -2,8 +2,8 @@ package dev.grapevine.state.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.grapevine.state.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.proto.metrics.RejectionLog;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.grapevine.state.deliver;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;

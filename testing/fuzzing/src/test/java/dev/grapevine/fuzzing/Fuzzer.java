@@ -2,10 +2,10 @@ package dev.grapevine.fuzzing;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.devnet.ca.CaTargets;
+import dev.grapevine.gossipservice.orderer.OrdererResponses;
 import dev.grapevine.ledger.archive.SegmentTarget;
 import dev.grapevine.ledger.backup.ManifestTarget;
-import dev.grapevine.ledger.takeover.GoPeerTargets;
-import dev.grapevine.peer.orderer.OrdererResponses;
+import dev.grapevine.migration.takeover.GoPeerTargets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.grapevine.fuzzing;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Extensions;

@@ -1,7 +1,7 @@
 package dev.grapevine.fuzzing;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.inspect.InspectCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -14,7 +14,7 @@ import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.peer.trust.ConfiguredTrust;
+import dev.grapevine.gossipservice.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import java.time.Instant;
 import java.util.List;

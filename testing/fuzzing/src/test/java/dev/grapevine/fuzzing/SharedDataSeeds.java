@@ -1,11 +1,11 @@
 package dev.grapevine.fuzzing;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.data.Reading;
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.DataContent;
 import dev.grapevine.proto.extension.DataDigest;
 import dev.grapevine.proto.extension.DataEntries;

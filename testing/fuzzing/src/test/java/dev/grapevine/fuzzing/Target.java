@@ -1,7 +1,7 @@
 package dev.grapevine.fuzzing;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.base.files.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

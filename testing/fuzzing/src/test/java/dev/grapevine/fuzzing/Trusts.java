@@ -9,7 +9,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.peer.trust.ConfiguredTrust;
+import dev.grapevine.gossipservice.trust.ConfiguredTrust;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;

@@ -1,12 +1,12 @@
 package dev.grapevine.interop;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.Organisation;

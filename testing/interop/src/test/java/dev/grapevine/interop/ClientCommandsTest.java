@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.CertificateIssuer;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;

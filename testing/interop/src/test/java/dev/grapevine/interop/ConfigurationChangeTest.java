@@ -106,7 +106,7 @@ class ConfigurationChangeTest {
     private static String asUser(LabPeer peer) {
         try (Connection connection = peer.organisation().connectAs("User1", peer)) {
             return "height " + new PeerClient(connection).info(CHANNEL).getHeight();
-        } catch (dev.grapevine.cli.CommandFailure e) {
+        } catch (dev.grapevine.cli.console.CommandFailure e) {
             return String.valueOf(e.getMessage());
         }
     }

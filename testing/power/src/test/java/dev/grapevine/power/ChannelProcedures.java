@@ -4,12 +4,12 @@ import static dev.grapevine.node.Await.eventually;
 import static dev.grapevine.power.Workload.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.pvtstore.ChannelErasure;
 import dev.grapevine.ledger.rocks.LedgerFile;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.ErasureStatus;
 import java.io.IOException;

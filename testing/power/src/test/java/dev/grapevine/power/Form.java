@@ -1,7 +1,7 @@
 package dev.grapevine.power;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

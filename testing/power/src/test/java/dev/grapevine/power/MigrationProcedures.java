@@ -2,11 +2,11 @@ package dev.grapevine.power;
 
 import dev.grapevine.ledger.pvtstore.ImportRecord;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.ledger.takeover.GoPeerChains;
+import dev.grapevine.migration.shadow.Shadow;
+import dev.grapevine.migration.shadow.ShadowSettings;
+import dev.grapevine.migration.shadow.ShadowSource;
+import dev.grapevine.migration.takeover.GoPeerChains;
 import dev.grapevine.node.Await;
-import dev.grapevine.peer.shadow.Shadow;
-import dev.grapevine.peer.shadow.ShadowSettings;
-import dev.grapevine.peer.shadow.ShadowSource;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;

@@ -3,8 +3,8 @@ package dev.grapevine.power;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.grapevine.base.files.DurableDirectories;
 import dev.grapevine.power.Recorder.Kernel;
-import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.grapevine.power;
 
-import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.base.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

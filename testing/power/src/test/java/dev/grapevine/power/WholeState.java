@@ -2,6 +2,7 @@ package dev.grapevine.power;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.grapevine.cli.node.init;
 
 import static dev.grapevine.node.config.Addresses.dialable;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.host.Sockets;
 import dev.grapevine.proto.Endpoint;

@@ -1,16 +1,17 @@
 package dev.grapevine.cli.node.init;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.doctor.Contact;
@@ -19,7 +20,6 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.doctor.HandshakeProbe;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.node.init;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.TlsDirectory;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.NodeSpec;

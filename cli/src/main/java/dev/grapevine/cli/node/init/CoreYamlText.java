@@ -1,7 +1,7 @@
 package dev.grapevine.cli.node.init;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.MspId;
 import java.util.List;
 import java.util.stream.Collectors;

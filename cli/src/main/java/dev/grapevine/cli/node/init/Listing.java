@@ -1,11 +1,11 @@
 package dev.grapevine.cli.node.init;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.grapevine.cli.node.init;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.state.OrdererEndpoint;

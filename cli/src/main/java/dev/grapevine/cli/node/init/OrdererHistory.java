@@ -1,9 +1,9 @@
 package dev.grapevine.cli.node.init;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.BlockClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.LastConfigIndex;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;

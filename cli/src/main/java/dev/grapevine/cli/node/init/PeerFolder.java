@@ -1,10 +1,10 @@
 package dev.grapevine.cli.node.init;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.DurableDirectories;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

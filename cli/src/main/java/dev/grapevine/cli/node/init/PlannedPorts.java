@@ -1,6 +1,6 @@
 package dev.grapevine.cli.node.init;
 
-import dev.grapevine.cli.Input;
+import dev.grapevine.cli.console.Input;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;

@@ -2,6 +2,7 @@ package dev.grapevine.cli.node.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cluster.Cluster;
 import dev.grapevine.crypto.generate.MemberMaterial;
@@ -12,7 +13,6 @@ import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.metrics.StatsdReporter;
 import dev.grapevine.node.metrics.StatsdSettings;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.DatagramPacket;

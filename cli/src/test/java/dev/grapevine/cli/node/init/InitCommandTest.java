@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ElectionKeys;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.cli.Input;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.ConfigChange;
@@ -26,7 +27,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.settings.ElectionKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

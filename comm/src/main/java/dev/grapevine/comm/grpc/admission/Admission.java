@@ -1,15 +1,15 @@
 package dev.grapevine.comm.grpc.admission;
 
-import dev.grapevine.comm.grpc.HeaderTableLimit;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
 import dev.grapevine.comm.grpc.tls.JdkTlsFallback;
+import dev.grapevine.comm.grpc.wire.HeaderTableLimit;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.proto.metrics.GrpcMetrics;
-import dev.grapevine.proto.time.Pool;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.MethodDescriptor;

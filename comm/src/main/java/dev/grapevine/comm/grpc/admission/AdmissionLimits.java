@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc.admission;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.ParentBudget;
-import dev.grapevine.proto.settings.ConnectionKeys;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.ParentBudget;
+import dev.grapevine.base.settings.ConnectionKeys;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 

@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc.admission;
 
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;

@@ -1,6 +1,6 @@
 package dev.grapevine.comm.grpc.admission;
 
-import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.base.memory.Charge;
 import io.grpc.Context;
 import io.grpc.Status;
 import java.util.concurrent.Executor;

@@ -1,7 +1,7 @@
 package dev.grapevine.comm.grpc.admission;
 
 import com.google.common.io.ByteSource;
-import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.base.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

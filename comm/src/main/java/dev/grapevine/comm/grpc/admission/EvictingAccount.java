@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc.admission;
 
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.comm.FairShare;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc.admission;
 
+import dev.grapevine.base.memory.Account;
 import dev.grapevine.comm.FairShare;
 import dev.grapevine.comm.grpc.tls.JdkTlsFallback;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Account;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;

@@ -1,6 +1,6 @@
 package dev.grapevine.comm.grpc.admission;
 
-import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;

@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc.admission;
 
-import dev.grapevine.comm.grpc.GossipMethods;
 import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.comm.grpc.response.ReadProgress;
 import dev.grapevine.comm.grpc.window.ReceiveWindow;
+import dev.grapevine.comm.grpc.wire.GossipMethods;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;

@@ -1,8 +1,8 @@
 package dev.grapevine.comm.grpc.admission;
 
 import com.google.common.collect.Iterables;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.proto.metrics.GrpcMetrics;
 import io.grpc.Status;
 import java.time.Duration;

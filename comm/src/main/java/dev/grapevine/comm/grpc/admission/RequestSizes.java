@@ -1,7 +1,7 @@
 package dev.grapevine.comm.grpc.admission;
 
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Quota;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.grapevine.comm.grpc.host;
 
 import com.google.common.base.Throwables;
 import com.google.common.net.InetAddresses;
-import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.base.BoundedMap;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.grpc.netty.shaded.io.netty.internal.tcnative.SSL;

@@ -1,9 +1,9 @@
 package dev.grapevine.comm.grpc.response;
 
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.grapevine.comm.grpc.tls;
 
 import com.google.common.base.Throwables;
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.msp.ChainBuilder;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;

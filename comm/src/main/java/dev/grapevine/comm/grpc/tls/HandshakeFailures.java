@@ -1,7 +1,7 @@
 package dev.grapevine.comm.grpc.tls;
 
-import dev.grapevine.proto.BoundedMap;
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.Printable;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.grapevine.comm.grpc.tls;
 
-import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.base.BoundedMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

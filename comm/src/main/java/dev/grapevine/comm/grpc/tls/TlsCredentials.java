@@ -1,11 +1,11 @@
 package dev.grapevine.comm.grpc.tls;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.crypto.pem.PemKey;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.pem.TlsPath;
-import dev.grapevine.proto.Sha256;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.PrivateKey;

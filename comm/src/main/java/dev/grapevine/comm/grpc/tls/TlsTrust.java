@@ -1,10 +1,10 @@
 package dev.grapevine.comm.grpc.tls;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.msp.ChainBuilder;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemText;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;

@@ -1,14 +1,14 @@
 package dev.grapevine.comm.grpc.admission;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.FrameMarshaller;
-import dev.grapevine.comm.grpc.GossipMethods;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.RealNode;
 import dev.grapevine.comm.grpc.response.Reservation;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
-import dev.grapevine.proto.time.Pool;
+import dev.grapevine.comm.grpc.wire.FrameMarshaller;
+import dev.grapevine.comm.grpc.wire.GossipMethods;
 import io.grpc.CallOptions;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;

@@ -2,10 +2,10 @@ package dev.grapevine.comm.grpc.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;

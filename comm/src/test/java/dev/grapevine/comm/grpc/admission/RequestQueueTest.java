@@ -2,9 +2,9 @@ package dev.grapevine.comm.grpc.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;

@@ -2,11 +2,11 @@ package dev.grapevine.comm.grpc.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.memory.Account;
 import dev.grapevine.comm.grpc.RawHttp2;
 import dev.grapevine.comm.grpc.RealNode;
 import dev.grapevine.comm.grpc.response.Recipient;
 import dev.grapevine.comm.grpc.response.ResponseQueue;
-import dev.grapevine.proto.memory.Account;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

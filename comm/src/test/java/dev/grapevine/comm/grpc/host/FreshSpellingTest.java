@@ -2,7 +2,7 @@ package dev.grapevine.comm.grpc.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.base.ChildJvm;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

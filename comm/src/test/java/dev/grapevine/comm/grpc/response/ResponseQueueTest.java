@@ -2,8 +2,8 @@ package dev.grapevine.comm.grpc.response;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

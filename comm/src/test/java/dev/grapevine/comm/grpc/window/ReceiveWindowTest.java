@@ -2,8 +2,8 @@ package dev.grapevine.comm.grpc.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;

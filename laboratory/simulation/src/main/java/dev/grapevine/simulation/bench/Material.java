@@ -1,7 +1,6 @@
 package dev.grapevine.simulation.bench;
 
 import dev.grapevine.crypto.NetworkTrust;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.GenesisBlock;
@@ -10,6 +9,7 @@ import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.grapevine.simulation.bench;
 
-import dev.grapevine.proto.GoDuration;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.simulation.Distribution;
 import java.io.IOException;
 import java.time.Duration;

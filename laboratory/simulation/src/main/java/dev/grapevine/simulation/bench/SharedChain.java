@@ -1,8 +1,8 @@
 package dev.grapevine.simulation.bench;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
 import java.util.ArrayList;
 import java.util.List;

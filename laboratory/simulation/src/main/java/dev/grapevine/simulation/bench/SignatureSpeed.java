@@ -3,7 +3,7 @@ package dev.grapevine.simulation.bench;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.NetworkTrust;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -1,11 +1,11 @@
 package dev.grapevine.simulation.run;
 
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Machine;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;

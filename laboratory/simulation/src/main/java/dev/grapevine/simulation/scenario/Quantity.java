@@ -1,6 +1,6 @@
 package dev.grapevine.simulation.scenario;
 
-import dev.grapevine.proto.GoDuration;
+import dev.grapevine.base.GoDuration;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.grapevine.simulation.scenario;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.base.yaml.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

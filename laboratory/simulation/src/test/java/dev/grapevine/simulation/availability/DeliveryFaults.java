@@ -2,11 +2,11 @@ package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.simulation.Scenario.ORG1;
 
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedOrdering;

@@ -2,10 +2,10 @@ package dev.grapevine.simulation.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.gossipservice.health.HealthWatch;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
-import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;

@@ -1,9 +1,9 @@
 package dev.grapevine.simulation.availability;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.state.Ledger;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package dev.grapevine.simulation.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.health.CatchUpWatch;
-import dev.grapevine.peer.health.MemberFindings;
-import dev.grapevine.peer.health.ReplicationFindings;
-import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.gossipservice.health.CatchUpWatch;
+import dev.grapevine.gossipservice.health.MemberFindings;
+import dev.grapevine.gossipservice.health.ReplicationFindings;
+import dev.grapevine.gossipservice.replication.JoinedChannel;
+import dev.grapevine.gossipservice.replication.PeerNode;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.simulation.Scenario;

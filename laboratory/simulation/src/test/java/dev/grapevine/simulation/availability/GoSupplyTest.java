@@ -4,12 +4,12 @@ import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.channel.ChannelPeer;
-import dev.grapevine.peer.health.ReplicationFindings;
+import dev.grapevine.gossipservice.health.ReplicationFindings;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.Provokes;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;

@@ -2,8 +2,8 @@ package dev.grapevine.simulation.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.page.NetworkView;
 import dev.grapevine.proto.admin.ListedPeer;
+import dev.grapevine.replication.page.NetworkView;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.state.Lag;
 import java.time.Duration;

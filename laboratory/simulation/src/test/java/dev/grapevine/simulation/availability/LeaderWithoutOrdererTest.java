@@ -4,8 +4,8 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.supply.SupplyState;
-import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.gossipservice.supply.SupplyState;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package dev.grapevine.simulation.availability;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ExtensionKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.settings.StateTransferKeys;
+import dev.grapevine.base.time.Alarm;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryTransport;
-import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.settings.ExtensionKeys;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.settings.StateTransferKeys;
-import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.state.Ledger;

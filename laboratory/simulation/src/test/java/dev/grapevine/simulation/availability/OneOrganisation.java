@@ -2,11 +2,11 @@ package dev.grapevine.simulation.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.health.ReplicationFindings;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.MembershipKeys;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.gossipservice.health.ReplicationFindings;
 import dev.grapevine.proto.health.HealthFinding;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.MembershipKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;

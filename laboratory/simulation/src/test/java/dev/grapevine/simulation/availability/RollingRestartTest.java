@@ -3,8 +3,8 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ExtensionKeys;
 import dev.grapevine.channel.Standing;
-import dev.grapevine.proto.settings.ExtensionKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;

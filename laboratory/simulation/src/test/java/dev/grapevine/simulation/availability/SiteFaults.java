@@ -4,13 +4,13 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryTransport;
-import dev.grapevine.peer.replication.PeerPorts;
+import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.proto.MalformedMessageException;
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;

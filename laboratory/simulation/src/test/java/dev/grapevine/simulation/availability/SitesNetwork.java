@@ -4,10 +4,10 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Comparators;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.settings.ElectionKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.simulation.NetworkObserver;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;

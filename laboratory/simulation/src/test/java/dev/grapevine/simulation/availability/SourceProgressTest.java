@@ -3,7 +3,7 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.health.ReplicationFindings;
+import dev.grapevine.gossipservice.health.ReplicationFindings;
 import dev.grapevine.proto.health.Provokes;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedOrdering;

@@ -3,8 +3,8 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.proto.settings.SettingValues;
+import dev.grapevine.base.settings.DeliveryKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedHsms;
 import dev.grapevine.simulation.SimulatedPeer;

@@ -4,10 +4,10 @@ import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.health.ReplicationFindings;
+import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.gossipservice.health.ReplicationFindings;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
-import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.Sites;

@@ -3,7 +3,7 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.settings.MembershipKeys;
+import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;

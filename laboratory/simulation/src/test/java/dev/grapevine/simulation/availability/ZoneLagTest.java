@@ -4,8 +4,8 @@ import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Comparators;
+import dev.grapevine.base.settings.ElectionKeys;
 import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.proto.settings.ElectionKeys;
 import dev.grapevine.simulation.NetworkObserver;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;

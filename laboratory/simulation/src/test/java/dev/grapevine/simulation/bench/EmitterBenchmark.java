@@ -1,11 +1,11 @@
 package dev.grapevine.simulation.bench;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.gossip.push.BatchingEmitter;
 import dev.grapevine.gossip.push.PushedMessage;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.settings.SettingValues;
-import dev.grapevine.proto.time.VirtualTime;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;

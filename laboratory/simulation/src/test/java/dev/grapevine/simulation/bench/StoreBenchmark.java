@@ -1,12 +1,12 @@
 package dev.grapevine.simulation.bench;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.MemoryBudget;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.channel.store.HeldBytes;
 import dev.grapevine.channel.store.MessageStore;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

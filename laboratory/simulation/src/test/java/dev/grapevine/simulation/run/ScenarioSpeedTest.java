@@ -2,7 +2,7 @@ package dev.grapevine.simulation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Checkout;
+import dev.grapevine.base.Checkout;
 import dev.grapevine.simulation.scenario.Scenario;
 import dev.grapevine.simulation.scenario.ScenarioException;
 import dev.grapevine.simulation.scenario.Scenarios;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.laboratory.bench.LoadChaincode;
 import io.grpc.Context;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.demo.PeerStatus;
 import dev.grapevine.laboratory.bench.LoadChaincode;
 import dev.grapevine.laboratory.bench.processes.Await;

@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.PeerStatus;
 import dev.grapevine.laboratory.bench.MeasuredPeer;

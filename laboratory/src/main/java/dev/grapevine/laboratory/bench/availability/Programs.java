@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.laboratory.bench.MeasuredProgram;
 import dev.grapevine.laboratory.bench.processes.GoConfiguration;
 import dev.grapevine.laboratory.bench.processes.Linux;

@@ -2,9 +2,9 @@ package dev.grapevine.laboratory.bench.network;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.script.Invocation;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.laboratory.bench.LoadChaincode;
 import dev.grapevine.laboratory.bench.processes.Testbed;
 import io.grpc.CallOptions;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.network;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;

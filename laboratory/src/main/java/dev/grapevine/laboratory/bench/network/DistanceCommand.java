@@ -2,10 +2,10 @@ package dev.grapevine.laboratory.bench.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.laboratory.bench.processes.Line;
 import dev.grapevine.laboratory.bench.processes.LineOptions;
 import dev.grapevine.laboratory.bench.processes.Mode;

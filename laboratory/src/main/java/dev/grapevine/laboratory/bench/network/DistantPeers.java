@@ -1,11 +1,11 @@
 package dev.grapevine.laboratory.bench.network;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.network.NetworkDescription;

@@ -1,9 +1,9 @@
 package dev.grapevine.laboratory.bench.network;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.PeerStatus;
 import dev.grapevine.crypto.network.NetworkDescription;

@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.network;
 
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.network;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.laboratory.bench.LoadChaincode;
 import java.util.Locale;
 import java.util.UUID;

@@ -1,10 +1,10 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.laboratory.bench.LoadChaincode;
 import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.proto.MspId;

@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.Input;
+import dev.grapevine.cli.console.Input;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

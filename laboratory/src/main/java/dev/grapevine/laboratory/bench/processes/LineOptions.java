@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.WrongUsage;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.processes;
 
 import com.google.common.net.InetAddresses;
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.laboratory.bench.RunningOrderer;
 import dev.grapevine.laboratory.bench.ValidChains;

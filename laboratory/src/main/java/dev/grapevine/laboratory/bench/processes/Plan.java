@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.console.WrongUsage;
 import picocli.CommandLine.Option;
 
 /** The options that set the size of the network and the length of each phase. */

@@ -1,10 +1,10 @@
 package dev.grapevine.laboratory.bench.processes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.cli.Json;
-import dev.grapevine.cli.Output;
-import dev.grapevine.cli.WrongUsage;
-import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.base.memory.ParentBudget;
+import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.Output;
+import dev.grapevine.cli.console.WrongUsage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Installation;
+import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.cli.console.Installation;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.grapevine.laboratory.bench.processes;
 
 import com.google.common.base.Suppliers;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.laboratory.bench.ValidChains;
 import java.time.Duration;
 import java.util.ArrayList;

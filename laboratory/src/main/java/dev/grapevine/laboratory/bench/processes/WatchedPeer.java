@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import dev.grapevine.laboratory.bench.ValidChains;

@@ -2,7 +2,7 @@ package dev.grapevine.laboratory.bench.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.laboratory.bench.network.DistanceReport.Figure;
 import dev.grapevine.laboratory.bench.processes.Report;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package dev.grapevine.laboratory.bench.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.cli.Json;
+import dev.grapevine.cli.console.Json;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.grapevine.laboratory.bench.processes;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

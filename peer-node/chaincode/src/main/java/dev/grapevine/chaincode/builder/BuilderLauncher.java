@@ -1,6 +1,9 @@
 package dev.grapevine.chaincode.builder;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.base.json.JsonException;
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
 import dev.grapevine.chaincode.connection.ServiceAddress;
 import dev.grapevine.chaincode.connection.ServiceLauncher;
@@ -14,9 +17,6 @@ import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.LaunchException;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.grapevine.chaincode.builder;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.ProcessFamily;
+import dev.grapevine.base.time.Completions;
 import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.LauncherContext;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.ProcessFamily;
-import dev.grapevine.proto.time.Completions;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

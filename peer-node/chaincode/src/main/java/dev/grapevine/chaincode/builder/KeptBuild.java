@@ -1,12 +1,12 @@
 package dev.grapevine.chaincode.builder;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.base.json.GoJson;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.chaincode.launch.JsonText;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.json.GoJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
 package dev.grapevine.chaincode.builder;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.ChaincodePackage;
@@ -11,8 +13,6 @@ import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.chaincode.server.PeerConnection;
 import dev.grapevine.chaincode.server.Registration;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.grapevine.chaincode.connection;
 
+import dev.grapevine.base.memory.Account;
 import dev.grapevine.comm.grpc.BoundedMarshaller;
-import dev.grapevine.proto.memory.Account;
 import io.grpc.MethodDescriptor;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 

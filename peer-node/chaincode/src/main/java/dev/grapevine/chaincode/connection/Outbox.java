@@ -1,7 +1,7 @@
 package dev.grapevine.chaincode.connection;
 
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.grapevine.chaincode.connection;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.GoDuration;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.GoDuration;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.grapevine.chaincode.connection;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
 import dev.grapevine.chaincode.template.GoTemplate;
 import dev.grapevine.chaincode.template.TemplateException;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.grapevine.chaincode.conversation;
 
-import dev.grapevine.proto.time.LogThrottle;
+import dev.grapevine.base.time.LogThrottle;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;

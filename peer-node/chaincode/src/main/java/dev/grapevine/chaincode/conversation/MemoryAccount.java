@@ -1,8 +1,8 @@
 package dev.grapevine.chaincode.conversation;
 
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.chaincode.definition.PackageId;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
 
 /** The memory that a chaincode makes this peer hold for one proposal. Once a charge has failed, all further charges fail. Safe from any thread. */
 public final class MemoryAccount implements AutoCloseable {

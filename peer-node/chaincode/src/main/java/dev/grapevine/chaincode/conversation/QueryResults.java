@@ -1,12 +1,12 @@
 package dev.grapevine.chaincode.conversation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.ClaimedTime;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.simulator.RangeScan;
 import dev.grapevine.ledger.simulator.RichQuery;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.KeyCursor;
-import dev.grapevine.proto.time.ClaimedTime;
 import java.util.Iterator;
 import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.ledger.queryresult.KV;

@@ -1,8 +1,8 @@
 package dev.grapevine.chaincode.conversation;
 
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import java.time.Duration;
 
 /**

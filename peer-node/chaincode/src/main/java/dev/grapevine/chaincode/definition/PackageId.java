@@ -1,8 +1,8 @@
 package dev.grapevine.chaincode.definition;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 
 /**
  * The name of a chaincode package: its label, a colon, and the hash of its file in hexadecimal. A running chaincode introduces itself by it.

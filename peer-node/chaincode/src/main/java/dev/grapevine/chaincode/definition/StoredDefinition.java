@@ -2,13 +2,13 @@ package dev.grapevine.chaincode.definition;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.definition.DefinitionKeys.Field;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
-import dev.grapevine.proto.Sha256;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.grapevine.chaincode.deploy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.ClaimedTime;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.ClaimedTime;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.grapevine.chaincode.deploy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

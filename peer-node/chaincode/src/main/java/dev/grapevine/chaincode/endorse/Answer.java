@@ -2,7 +2,7 @@ package dev.grapevine.chaincode.endorse;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import io.grpc.Status;
 import java.util.List;

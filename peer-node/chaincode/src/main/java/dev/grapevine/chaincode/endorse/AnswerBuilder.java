@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.endorse;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.large.Ropes;
 import dev.grapevine.chaincode.definition.ChaincodeCollections;
 import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
 import dev.grapevine.chaincode.definition.StoredDefinition;
@@ -13,7 +14,6 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Interest;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.BoundedParser;
-import dev.grapevine.proto.large.Ropes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -4,6 +4,7 @@ import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_CHAINCODE_IN
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_ACL_FAILURES;
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_SIMULATION_FAILURES;
 
+import dev.grapevine.base.time.Completions;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
@@ -14,7 +15,6 @@ import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
-import dev.grapevine.proto.time.Completions;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;

@@ -7,9 +7,9 @@ import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_SIM
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_PROPOSAL_VALIDATION_FAILURES;
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.ENDORSER_SUCCESSFUL_PROPOSALS;
 
+import dev.grapevine.base.cache.LabelLimit;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.cache.LabelLimit;
 import dev.grapevine.proto.metrics.Metric;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;

@@ -1,13 +1,13 @@
 package dev.grapevine.chaincode.hosting;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.comm.grpc.NettyThreads;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.Scheduler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.grapevine.chaincode.hosting;
 
+import dev.grapevine.base.settings.ChaincodeKeys;
 import dev.grapevine.chaincode.builder.ExternalBuilder;
 import dev.grapevine.chaincode.launch.Launcher;
 import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
-import dev.grapevine.proto.settings.ChaincodeKeys;
 import java.time.Duration;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package dev.grapevine.chaincode.install;
 import static com.google.common.io.Files.asByteSource;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package dev.grapevine.chaincode.install;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.json.GoJson;
+import dev.grapevine.base.json.JsonException;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.json.GoJson;
-import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

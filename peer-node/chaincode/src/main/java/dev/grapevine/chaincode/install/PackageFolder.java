@@ -2,12 +2,12 @@ package dev.grapevine.chaincode.install;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

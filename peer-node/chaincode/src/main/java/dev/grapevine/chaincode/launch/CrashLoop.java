@@ -1,6 +1,6 @@
 package dev.grapevine.chaincode.launch;
 
-import dev.grapevine.proto.time.Backoff;
+import dev.grapevine.base.time.Backoff;
 import java.time.Duration;
 
 /**

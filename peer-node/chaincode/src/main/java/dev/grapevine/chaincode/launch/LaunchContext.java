@@ -1,11 +1,11 @@
 package dev.grapevine.chaincode.launch;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

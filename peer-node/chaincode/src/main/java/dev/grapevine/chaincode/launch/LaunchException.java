@@ -1,6 +1,6 @@
 package dev.grapevine.chaincode.launch;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionException;

@@ -5,14 +5,14 @@ import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_LAUNCH_DURA
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_LAUNCH_FAILURES;
 import static dev.grapevine.proto.metrics.ChaincodeMetrics.CHAINCODE_LAUNCH_TIMEOUTS;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.LaunchStatus.Phase;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.metrics.Metric;
-import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.chaincode.definition.StoredDefinition;
@@ -8,7 +9,6 @@ import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.definition.DefinitionKeys.Field;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RangeScan;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

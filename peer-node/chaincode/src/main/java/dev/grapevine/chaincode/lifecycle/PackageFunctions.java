@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.lifecycle;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.ParentBudget;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.install.Archive;
@@ -9,7 +10,6 @@ import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.proposal.SpooledPackage;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.proto.memory.ParentBudget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

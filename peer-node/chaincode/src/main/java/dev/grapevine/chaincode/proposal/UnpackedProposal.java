@@ -2,13 +2,13 @@ package dev.grapevine.chaincode.proposal;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.large.Ropes;
 import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.large.Ropes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 package dev.grapevine.chaincode.server;
 
 import com.google.common.base.Throwables;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.LogThrottle;
 import dev.grapevine.chaincode.connection.ChaincodeMessages;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.StreamSettings;
@@ -8,8 +10,6 @@ import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.ServerChannels;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.time.LogThrottle;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;

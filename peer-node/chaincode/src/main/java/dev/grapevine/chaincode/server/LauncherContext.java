@@ -1,8 +1,8 @@
 package dev.grapevine.chaincode.server;
 
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.chaincode.launch.BuildThreads;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.grapevine.chaincode.server;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.chaincode.connection.Outbox;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.comm.grpc.tls.Certificates;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.proto.Printable;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

@@ -1,11 +1,11 @@
 package dev.grapevine.chaincode.server;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.grapevine.chaincode.server;
 
+import dev.grapevine.base.settings.ChaincodeKeys;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
-import dev.grapevine.proto.settings.ChaincodeKeys;
 import java.io.IOException;
 import java.util.Set;
 

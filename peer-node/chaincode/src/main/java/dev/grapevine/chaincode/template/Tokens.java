@@ -1,6 +1,6 @@
 package dev.grapevine.chaincode.template;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

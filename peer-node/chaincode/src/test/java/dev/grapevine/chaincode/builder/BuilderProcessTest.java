@@ -3,7 +3,7 @@ package dev.grapevine.chaincode.builder;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.ProcessFamily;
+import dev.grapevine.base.ProcessFamily;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.json.GoJson;
 import dev.grapevine.chaincode.TestHost;
 import dev.grapevine.chaincode.TestShim;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.launch.Launches;
-import dev.grapevine.proto.json.GoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.grapevine.chaincode.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.ParentBudget;
-import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.ParentBudget;
+import dev.grapevine.base.memory.Quota;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.json.JsonException;
+import dev.grapevine.base.json.JsonException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

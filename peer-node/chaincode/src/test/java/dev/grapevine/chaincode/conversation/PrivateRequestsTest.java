@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -16,7 +17,6 @@ import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.PrivateValues;
-import dev.grapevine.proto.Sha256;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.GetState;

@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.chaincode.TestArchive;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
@@ -16,7 +17,6 @@ import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RecordingMeters;
-import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

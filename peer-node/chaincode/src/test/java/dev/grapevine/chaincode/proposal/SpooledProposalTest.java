@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.ByteSource;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
-import dev.grapevine.proto.Sha256;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.Optional;

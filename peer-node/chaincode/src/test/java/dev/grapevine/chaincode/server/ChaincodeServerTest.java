@@ -11,7 +11,7 @@ import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.FrameMarshaller;
+import dev.grapevine.comm.grpc.wire.FrameMarshaller;
 import dev.grapevine.crypto.pem.Pem;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.access;
 
+import dev.grapevine.base.files.DurableFile;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;

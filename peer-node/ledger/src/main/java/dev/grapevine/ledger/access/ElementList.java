@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldSpan;
+import dev.grapevine.crypto.wire.FieldSpan;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.access;
 
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
 import dev.grapevine.ledger.chain.ReadRefusedException;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
 
 /**
  * The memory that one read without a chaincode holds: its cursor and results between two turns, and its answer until that has been sent. It is

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.large.LargeArrays;
 import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.archive.BlockReader;
 import dev.grapevine.ledger.blockstore.BlockMemory;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;

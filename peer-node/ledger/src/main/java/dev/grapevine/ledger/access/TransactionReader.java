@@ -5,9 +5,9 @@ import static org.hyperledger.fabric.protos.peer.ChaincodeEvent.EVENT_NAME_FIELD
 import static org.hyperledger.fabric.protos.peer.ChaincodeEvent.PAYLOAD_FIELD_NUMBER;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldSpan;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.crypto.wire.FieldSpan;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.access.CommittedTransaction.Creator;
 import dev.grapevine.ledger.form.EntryParts;

@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.archive;
 
 import com.google.common.base.Throwables;
+import dev.grapevine.base.time.Completions;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.time.Completions;
-import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

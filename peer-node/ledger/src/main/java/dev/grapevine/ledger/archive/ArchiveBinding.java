@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.archive;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.RebindRequest;
 import dev.grapevine.proto.admin.RebindResult;

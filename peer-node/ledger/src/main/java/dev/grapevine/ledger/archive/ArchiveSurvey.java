@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.archive;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -7,7 +8,6 @@ import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.proto.Printable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,9 @@
 package dev.grapevine.ledger.archive;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
@@ -8,9 +11,6 @@ import dev.grapevine.ledger.blockstore.StoredTransaction;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
 import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.Deque;

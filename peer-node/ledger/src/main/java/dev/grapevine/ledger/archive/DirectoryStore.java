@@ -2,9 +2,9 @@ package dev.grapevine.ledger.archive;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.rocks.ChannelFolders;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;

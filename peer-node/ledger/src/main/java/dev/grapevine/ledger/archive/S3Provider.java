@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.archive;
 
-import dev.grapevine.proto.settings.ValueSource;
+import dev.grapevine.base.settings.ValueSource;
 
 /** The service that the optional module for S3 provides, so that no other module depends on the AWS SDK. */
 public interface S3Provider {

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.archive;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.io.InputStream;

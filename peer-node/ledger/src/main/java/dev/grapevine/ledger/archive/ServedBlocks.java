@@ -1,6 +1,8 @@
 package dev.grapevine.ledger.archive;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Completions;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
@@ -8,11 +10,9 @@ import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedArchive;
 import dev.grapevine.proto.metrics.LedgerMetrics;
-import dev.grapevine.proto.time.Completions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

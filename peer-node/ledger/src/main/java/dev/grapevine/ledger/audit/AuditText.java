@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.audit;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.LostValue;
 import dev.grapevine.proto.admin.PrivateStateAudit;
 import java.util.ArrayList;

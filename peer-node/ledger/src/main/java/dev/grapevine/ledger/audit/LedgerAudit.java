@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.audit;
 
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainAudit;
@@ -11,7 +12,6 @@ import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.backup;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

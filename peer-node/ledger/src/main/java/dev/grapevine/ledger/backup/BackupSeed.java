@@ -1,16 +1,16 @@
 package dev.grapevine.ledger.backup;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.grapevine.ledger.backup;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.ContentStore.Content;
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;

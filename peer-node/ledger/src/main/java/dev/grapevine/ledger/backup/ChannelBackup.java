@@ -1,6 +1,9 @@
 package dev.grapevine.ledger.backup;
 
 import com.google.common.io.ByteStreams;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.BackupWriter.Source;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -21,9 +24,6 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.OpeningCheck;
 import dev.grapevine.ledger.rocks.ReadOnlyDatabase;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.backup;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.rocks.ChannelFolders;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

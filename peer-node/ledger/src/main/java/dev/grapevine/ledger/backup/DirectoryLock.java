@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.backup;
 
-import dev.grapevine.proto.lock.LockFile;
+import dev.grapevine.base.lock.LockFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,20 +1,20 @@
 package dev.grapevine.ledger.backup;
 
 import com.google.common.primitives.Longs;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.base.lock.DirectoryOwner;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.files.FileLookup;
-import dev.grapevine.proto.lock.DirectoryOwner;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

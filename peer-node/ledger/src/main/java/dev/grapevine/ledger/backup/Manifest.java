@@ -2,9 +2,9 @@ package dev.grapevine.ledger.backup;
 
 import com.google.common.math.LongMath;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.backup;
 
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,5 +1,9 @@
 package dev.grapevine.ledger.backup;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.BackupWriter.Source;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -9,13 +13,9 @@ import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

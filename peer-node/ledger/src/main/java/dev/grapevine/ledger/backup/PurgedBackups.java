@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.backup;
 
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.backup;
 
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.backup;
 
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
-import dev.grapevine.proto.lock.LockFile;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.base.lock.LockFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

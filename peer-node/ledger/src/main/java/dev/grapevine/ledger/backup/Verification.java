@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.backup;
 
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
@@ -8,9 +10,7 @@ import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

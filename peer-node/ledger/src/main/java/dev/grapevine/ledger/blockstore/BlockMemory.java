@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.blockstore;
 
+import dev.grapevine.base.large.LargeArrays;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
-import dev.grapevine.proto.large.LargeArrays;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 

@@ -1,13 +1,13 @@
 package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.LargeArrays;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

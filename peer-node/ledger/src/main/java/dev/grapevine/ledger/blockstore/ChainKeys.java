@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.rocks.Keys;
-import dev.grapevine.proto.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

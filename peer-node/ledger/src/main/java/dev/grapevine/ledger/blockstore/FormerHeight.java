@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.blockstore;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.rocks.PreResetHeight;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.rocks.Keys;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.CommitHash;
-import dev.grapevine.proto.Sha256;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;

@@ -2,9 +2,9 @@ package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.large.LargeArrays;
 import dev.grapevine.crypto.BareBlock;
-import dev.grapevine.crypto.FieldCursor;
-import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.crypto.wire.FieldCursor;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;

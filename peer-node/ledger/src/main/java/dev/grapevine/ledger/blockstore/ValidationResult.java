@@ -2,8 +2,8 @@ package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.FieldCursor;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.wire.FieldCursor;
+import dev.grapevine.crypto.wire.Fields;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadata;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.commit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.BlockValidator;
@@ -15,7 +16,6 @@ import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.Pool;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

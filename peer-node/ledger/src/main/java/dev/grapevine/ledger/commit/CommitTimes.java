@@ -6,8 +6,8 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCK_PROCESSING_
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_STATEDB_COMMIT_TIME;
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_COMMIT_BLOCK_DURATION;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.state.Ledger;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,9 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATED_HEIGHT;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Pool;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
@@ -33,11 +36,8 @@ import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.time.Pool;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.commit;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.BlockValidator.Decision;
 import dev.grapevine.ledger.ChannelRules;
@@ -12,7 +13,6 @@ import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.settings.LedgerKeys;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;

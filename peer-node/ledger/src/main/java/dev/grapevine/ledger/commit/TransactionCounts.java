@@ -2,10 +2,10 @@ package dev.grapevine.ledger.commit;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_TRANSACTION_COUNT;
 
+import dev.grapevine.base.cache.LabelLimit;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.cache.LabelLimit;
 import java.util.Set;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERDICT_DIFFERENCES;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.ValidationRun;
@@ -35,7 +36,6 @@ import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.Scheduler;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.explain;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.LogThrottle;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.MemoryShortException;
@@ -10,7 +11,6 @@ import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.time.LogThrottle;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.export;
 
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.time.Pool;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
 import dev.grapevine.ledger.snapshot.LastBlock;
@@ -8,8 +10,6 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.files.FileLookup;
-import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.export;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Operation;
@@ -9,11 +12,8 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

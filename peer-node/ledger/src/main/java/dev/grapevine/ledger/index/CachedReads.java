@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.index;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.statedb.StateParticipant;
 import dev.grapevine.ledger.statedb.StateWrite;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Sha256;
 import org.rocksdb.RocksDBException;
 
 /** One channel's use of the {@link ReadCache}: what its reads and its commits do to a Go peer's cache. */

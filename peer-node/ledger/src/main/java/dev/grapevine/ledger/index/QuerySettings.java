@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.index;
 
-import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.base.settings.LedgerKeys;
 
 /**
  * The settings of a Go peer with CouchDB that show in endorsements. All channels of a peer share one such object.

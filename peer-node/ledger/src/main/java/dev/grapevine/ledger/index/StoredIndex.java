@@ -2,6 +2,7 @@ package dev.grapevine.ledger.index;
 
 import com.google.common.primitives.Ints;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.StateWrite;
-import dev.grapevine.proto.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 

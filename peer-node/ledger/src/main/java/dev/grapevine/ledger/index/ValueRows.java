@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.index;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.SizedRows;
@@ -10,7 +11,6 @@ import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateWrite;
-import dev.grapevine.proto.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.prune;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.archive.ArchiveBinding;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.BlockRemains;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.lifecycle.Operation;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.prune;
 
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.admin.PruneResult;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.ErasureStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -26,7 +27,6 @@ import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.PrivateStateAudit;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
-import dev.grapevine.proto.Printable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

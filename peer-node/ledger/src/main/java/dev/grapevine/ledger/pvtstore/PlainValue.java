@@ -1,13 +1,13 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.Set;
 

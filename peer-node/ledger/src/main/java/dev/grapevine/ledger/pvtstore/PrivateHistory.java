@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.definition.Definition;
@@ -23,7 +24,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.HashedSet;
@@ -14,7 +15,6 @@ import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.pvtstore.rows.MissingNote;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
@@ -11,7 +12,6 @@ import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateSnapshot;
-import dev.grapevine.proto.Sha256;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;

@@ -2,7 +2,8 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
@@ -17,7 +18,6 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.PrivateStateAudit;
 import java.time.Instant;
 import java.util.ArrayList;

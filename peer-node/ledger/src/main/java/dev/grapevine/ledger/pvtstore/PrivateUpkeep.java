@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.pvtstore;
 
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.Pool;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.Pool;
-import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
-import dev.grapevine.proto.time.Pool;
+import dev.grapevine.base.time.Pool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

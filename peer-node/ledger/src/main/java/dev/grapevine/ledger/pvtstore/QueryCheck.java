@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.privatedata.PrivateSet;
@@ -20,7 +21,6 @@ import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateSnapshot;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

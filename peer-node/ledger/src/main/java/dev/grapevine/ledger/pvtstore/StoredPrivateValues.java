@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
@@ -17,7 +18,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.statedb.StateSnapshot;
-import dev.grapevine.proto.Sha256;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -5,6 +5,7 @@ import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_TRANSIENT_
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
@@ -16,7 +17,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.nio.ByteBuffer;
 import java.time.Instant;

@@ -1,6 +1,9 @@
 package dev.grapevine.ledger.repair;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.DurableFile;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.archive.ArchiveNote;
 import dev.grapevine.ledger.archive.ArchiveSurvey;
 import dev.grapevine.ledger.archive.BlockArchive;
@@ -29,11 +32,8 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

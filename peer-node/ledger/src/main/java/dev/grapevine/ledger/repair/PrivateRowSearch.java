@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.repair;
 
 import com.google.common.primitives.Bytes;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.rocks.FileWindow;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

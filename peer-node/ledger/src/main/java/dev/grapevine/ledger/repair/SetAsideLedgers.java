@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.repair;
 
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.ClosedHeight;
 import dev.grapevine.ledger.backup.InPlaceRestore;
@@ -10,8 +12,6 @@ import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

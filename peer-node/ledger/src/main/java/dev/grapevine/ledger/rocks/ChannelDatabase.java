@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

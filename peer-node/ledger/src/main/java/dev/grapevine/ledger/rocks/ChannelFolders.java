@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.DurableDirectories;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.DurableFile;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

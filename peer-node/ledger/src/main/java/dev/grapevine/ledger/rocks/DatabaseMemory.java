@@ -3,7 +3,7 @@ package dev.grapevine.ledger.rocks;
 import com.google.common.math.LongMath;
 import com.google.common.primitives.Longs;
 import com.sun.management.OperatingSystemMXBean;
-import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.base.memory.ParentBudget;
 import java.lang.management.ManagementFactory;
 import java.math.RoundingMode;
 import java.util.Map;

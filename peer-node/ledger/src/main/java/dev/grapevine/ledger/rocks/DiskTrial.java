@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.rocks;
 
-import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.base.files.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.rocks;
 
 import com.google.common.base.Throwables;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
-import dev.grapevine.proto.DurableFile;
-import dev.grapevine.proto.files.DurableDirectories;
+import dev.grapevine.base.files.DurableDirectories;
+import dev.grapevine.base.files.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

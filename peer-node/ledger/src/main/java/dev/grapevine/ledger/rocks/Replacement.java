@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
-import dev.grapevine.proto.PrivateFiles;
-import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.base.files.FileLookup;
+import dev.grapevine.base.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

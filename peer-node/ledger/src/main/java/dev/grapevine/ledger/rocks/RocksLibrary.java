@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.rocks;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.proto.Printable;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;

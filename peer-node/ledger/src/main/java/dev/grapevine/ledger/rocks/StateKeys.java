@@ -2,11 +2,11 @@ package dev.grapevine.ledger.rocks;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.base.large.LargeArrays;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Expiry;
-import dev.grapevine.proto.large.LargeArrays;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.rocksdb.ColumnFamilyHandle;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ManualCompaction;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
@@ -24,7 +25,6 @@ import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.Updates;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

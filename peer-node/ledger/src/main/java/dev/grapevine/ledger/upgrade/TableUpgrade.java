@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.upgrade;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.SmallTables;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.proto.Printable;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumSet;

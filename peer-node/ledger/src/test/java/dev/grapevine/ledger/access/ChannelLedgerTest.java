@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
@@ -18,7 +19,6 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.EventLoop;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.grapevine.ledger.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
 import java.util.ArrayList;

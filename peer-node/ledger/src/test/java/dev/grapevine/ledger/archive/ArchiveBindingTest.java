@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.RebindResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Syncs;
+import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.rocks.HeightMark;
-import dev.grapevine.proto.Syncs;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

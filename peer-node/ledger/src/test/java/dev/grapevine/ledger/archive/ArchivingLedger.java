@@ -5,6 +5,7 @@ import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -21,7 +22,6 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.admin.RebindRequest;
 import dev.grapevine.proto.admin.RebindResult;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Syncs;
 import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.chain.TestChain;
@@ -12,7 +13,6 @@ import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Syncs;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.LargeArrays;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -12,7 +13,6 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.large.LargeArrays;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;

@@ -3,10 +3,10 @@ package dev.grapevine.ledger.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Syncs;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.rocks.ChannelFolders;
-import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

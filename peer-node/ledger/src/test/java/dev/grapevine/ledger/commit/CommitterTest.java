@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Call;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
@@ -12,8 +14,6 @@ import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.metrics.LedgerMetrics;
-import dev.grapevine.proto.time.Call;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -5,6 +5,8 @@ import static dev.grapevine.ledger.query.MemoryDocuments.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -25,8 +27,6 @@ import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.RecordingMeters;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

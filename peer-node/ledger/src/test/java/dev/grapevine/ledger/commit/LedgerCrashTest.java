@@ -2,10 +2,10 @@ package dev.grapevine.ledger.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.ledger.chain.KilledProcess;
 import dev.grapevine.ledger.chain.KilledProcess.Life;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.VirtualTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -14,8 +16,6 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.EventLoop;
-import dev.grapevine.proto.time.VirtualTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;

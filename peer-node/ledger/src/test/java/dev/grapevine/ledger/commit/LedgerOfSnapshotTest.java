@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Syncs;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.access.ChannelLedger;
@@ -21,8 +23,6 @@ import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Syncs;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

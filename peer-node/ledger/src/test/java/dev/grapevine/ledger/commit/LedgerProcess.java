@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.commit;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.EventLoop;
-import dev.grapevine.proto.time.Scheduler;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package dev.grapevine.ledger.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Syncs;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainImport;
@@ -14,8 +16,6 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Syncs;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

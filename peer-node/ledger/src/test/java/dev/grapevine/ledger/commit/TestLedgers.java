@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
@@ -8,7 +9,6 @@ import dev.grapevine.ledger.export.SnapshotFolders;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -3,6 +3,8 @@ package dev.grapevine.ledger.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -25,8 +27,6 @@ import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

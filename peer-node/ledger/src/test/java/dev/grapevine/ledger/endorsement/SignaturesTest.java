@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.cache.CacheBudget;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.HandmadeChannel;
-import dev.grapevine.proto.cache.CacheBudget;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

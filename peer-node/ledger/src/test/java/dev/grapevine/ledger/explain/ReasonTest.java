@@ -8,8 +8,9 @@ import static dev.grapevine.ledger.HandmadeChannel.PEER2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.idemix.IdemixClient;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.ReasonCheck;
@@ -23,7 +24,6 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.CouchDbRules;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

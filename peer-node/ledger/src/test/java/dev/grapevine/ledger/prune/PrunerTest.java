@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -37,7 +38,6 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneResult;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

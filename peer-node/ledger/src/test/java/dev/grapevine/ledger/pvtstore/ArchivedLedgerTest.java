@@ -4,6 +4,7 @@ import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.ledger.archive.ArchiveNote;
@@ -19,7 +20,6 @@ import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

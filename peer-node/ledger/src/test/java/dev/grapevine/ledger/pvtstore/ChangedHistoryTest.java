@@ -8,6 +8,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
@@ -15,7 +16,6 @@ import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.statedb.StateSnapshot;
-import dev.grapevine.proto.Sha256;
 import java.nio.file.Path;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;

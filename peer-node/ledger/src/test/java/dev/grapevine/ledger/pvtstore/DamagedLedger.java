@@ -7,6 +7,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.backup.BackupDirectory;
@@ -34,7 +35,6 @@ import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

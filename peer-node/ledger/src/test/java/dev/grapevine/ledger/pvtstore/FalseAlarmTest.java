@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.backup.CompletedBackup;
 import dev.grapevine.ledger.backup.Manifest;
@@ -16,7 +17,6 @@ import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

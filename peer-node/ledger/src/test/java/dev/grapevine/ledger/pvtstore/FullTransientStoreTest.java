@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.PrivateDataKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
@@ -20,8 +22,6 @@ import dev.grapevine.proto.admin.UncommittedSender;
 import dev.grapevine.proto.admin.UncommittedSet;
 import dev.grapevine.proto.admin.UncommittedSets;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.settings.PrivateDataKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.PrivateDataKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
@@ -26,8 +28,6 @@ import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.settings.PrivateDataKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

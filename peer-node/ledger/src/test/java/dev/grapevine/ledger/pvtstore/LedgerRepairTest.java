@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.audit.Pace;
@@ -37,7 +38,6 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
@@ -21,7 +22,6 @@ import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -13,6 +13,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
@@ -22,7 +23,6 @@ import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.Restore;
@@ -14,7 +15,6 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.PrivateStateAudit;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import java.io.IOException;

@@ -3,6 +3,8 @@ package dev.grapevine.ledger.pvtstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
@@ -33,9 +35,7 @@ import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordingMeters;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

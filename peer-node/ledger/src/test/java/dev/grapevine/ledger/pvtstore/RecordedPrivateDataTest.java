@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.chain.TestChain;
@@ -24,7 +25,6 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.time.EventLoop;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Syncs;
+import dev.grapevine.base.Syncs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

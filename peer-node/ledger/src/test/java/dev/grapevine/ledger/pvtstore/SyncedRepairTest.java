@@ -3,12 +3,12 @@ package dev.grapevine.ledger.pvtstore;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Syncs;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Syncs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

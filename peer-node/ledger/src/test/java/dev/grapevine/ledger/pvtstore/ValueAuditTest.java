@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -26,7 +27,6 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.PrivateStateAudit;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Syncs;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.chain.TestChain;
-import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.files.FileLookup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.grapevine.ledger.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.base.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
@@ -13,7 +14,6 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.time.EventLoop;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,11 +3,11 @@ package dev.grapevine.ledger.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.store.MemoryStateStore;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

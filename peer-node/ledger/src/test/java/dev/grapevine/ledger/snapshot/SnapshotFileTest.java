@@ -2,7 +2,7 @@ package dev.grapevine.ledger.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Syncs;
+import dev.grapevine.base.Syncs;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

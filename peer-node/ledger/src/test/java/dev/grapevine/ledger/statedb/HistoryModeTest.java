@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
@@ -34,7 +35,6 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneResult;
 import dev.grapevine.proto.health.Provokes;
-import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

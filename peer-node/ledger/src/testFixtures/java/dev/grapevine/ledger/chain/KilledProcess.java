@@ -2,7 +2,7 @@ package dev.grapevine.ledger.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.base.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

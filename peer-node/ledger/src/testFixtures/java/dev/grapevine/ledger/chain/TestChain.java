@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.chain;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.ModelledCrypto;
@@ -8,7 +9,6 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Sha256;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;

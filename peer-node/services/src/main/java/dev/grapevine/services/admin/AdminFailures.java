@@ -1,12 +1,12 @@
 package dev.grapevine.services.admin;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Completions;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.node.NotRunningException;
 import dev.grapevine.node.server.LaterResponses;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.time.Completions;
 import dev.grapevine.services.NotJoinedException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,8 +1,8 @@
 package dev.grapevine.services.admin;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.cluster.MemberAdmin;
 import dev.grapevine.cluster.admin.AdminGate;
-import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.ChannelId;

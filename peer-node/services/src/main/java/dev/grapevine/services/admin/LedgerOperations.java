@@ -1,11 +1,11 @@
 package dev.grapevine.services.admin;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.LogThrottle;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.api.OperationRefusedException;
-import dev.grapevine.proto.time.LogThrottle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;

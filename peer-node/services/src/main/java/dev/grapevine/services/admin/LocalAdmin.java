@@ -1,6 +1,7 @@
 package dev.grapevine.services.admin;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
@@ -8,7 +9,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.node.Callbacks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.AcceptLossRequest;

@@ -1,8 +1,8 @@
 package dev.grapevine.services.deliver;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldSpan;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.wire.FieldSpan;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.form.EntryParts;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;

@@ -2,9 +2,9 @@ package dev.grapevine.services.deliver;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.GoDuration;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
-import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.Rejection;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;

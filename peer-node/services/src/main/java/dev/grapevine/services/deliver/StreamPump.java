@@ -1,10 +1,10 @@
 package dev.grapevine.services.deliver;
 
 import com.google.protobuf.MessageLite;
+import dev.grapevine.base.large.LargeArrays;
 import dev.grapevine.comm.grpc.response.Reservation;
 import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.chain.MemoryShortException;
-import dev.grapevine.proto.large.LargeArrays;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;

@@ -1,7 +1,7 @@
 package dev.grapevine.services.deliver;
 
 import com.google.common.collect.MapMaker;
-import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.base.memory.ParentBudget;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentMap;

@@ -2,10 +2,10 @@ package dev.grapevine.services.discovery;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
 import dev.grapevine.crypto.msp.IdemixMsp;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.Endpoint;
 import java.util.List;
 import java.util.Optional;

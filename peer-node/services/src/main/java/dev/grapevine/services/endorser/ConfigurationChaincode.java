@@ -6,10 +6,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Printable;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.AccessControl.LocalRole;

@@ -1,5 +1,7 @@
 package dev.grapevine.services.endorser;
 
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.Shares;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.ProposalCheck;
 import dev.grapevine.chaincode.endorse.Purpose;
@@ -10,11 +12,9 @@ import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.comm.grpc.admission.RequestSpool;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.Shares;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;

@@ -5,13 +5,13 @@ import static dev.grapevine.services.endorser.SystemChaincode.success;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.Account;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.archive.BlockReader;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Account;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;

@@ -1,7 +1,7 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.comm.grpc.admission.ProposalRefusal;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;

@@ -1,11 +1,11 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.Printable;
+import dev.grapevine.base.time.Backoff;
+import dev.grapevine.base.time.LogThrottle;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.time.Backoff;
-import dev.grapevine.proto.time.LogThrottle;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.ClientDeadline;

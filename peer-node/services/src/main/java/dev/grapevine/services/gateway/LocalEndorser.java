@@ -1,13 +1,13 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.Timeouts;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.time.Timeouts;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.endorser.EndorserService;

@@ -1,8 +1,8 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.base.time.Backoff;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.GatewayClock;

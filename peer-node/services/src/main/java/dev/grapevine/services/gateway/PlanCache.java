@@ -1,11 +1,11 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;

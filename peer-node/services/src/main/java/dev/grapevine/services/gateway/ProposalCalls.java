@@ -1,8 +1,8 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.base.time.Backoff;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.comm.grpc.HealthCheck;
-import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.Attempts;

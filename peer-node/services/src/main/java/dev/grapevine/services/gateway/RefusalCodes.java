@@ -1,8 +1,8 @@
 package dev.grapevine.services.gateway;
 
 import com.google.common.base.Ascii;
-import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.comm.grpc.admission.ProposalRefusal;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.services.gateway.failover.Refusal;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;

@@ -2,7 +2,7 @@ package dev.grapevine.services.gateway;
 
 import com.google.protobuf.MessageLite;
 import dev.grapevine.comm.grpc.BoundedMarshaller;
-import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;

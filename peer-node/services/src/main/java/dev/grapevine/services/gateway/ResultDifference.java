@@ -2,12 +2,12 @@ package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

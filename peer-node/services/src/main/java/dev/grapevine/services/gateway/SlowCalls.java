@@ -1,6 +1,6 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.proto.time.LogThrottle;
+import dev.grapevine.base.time.LogThrottle;
 import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import io.grpc.Context;

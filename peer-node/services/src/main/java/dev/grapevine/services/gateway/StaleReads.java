@@ -1,9 +1,9 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldSpan;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.crypto.wire.FieldSpan;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;

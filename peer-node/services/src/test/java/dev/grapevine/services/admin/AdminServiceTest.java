@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.cluster.MemberAdmin;
 import dev.grapevine.cluster.admin.AdminGate;
-import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.AdminGrpc;

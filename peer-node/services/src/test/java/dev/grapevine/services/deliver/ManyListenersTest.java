@@ -6,15 +6,15 @@ import static dev.grapevine.services.deliver.BlockEventServiceTest.seek;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.MemoryChain;
 import dev.grapevine.services.Received;

@@ -2,8 +2,8 @@ package dev.grapevine.services.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.services.MemoryChain;
 import dev.grapevine.services.TestBlocks;
 import java.time.Clock;

@@ -3,11 +3,11 @@ package dev.grapevine.services.endorser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.comm.grpc.response.Recipient;
 import dev.grapevine.comm.grpc.response.Reservation;
 import dev.grapevine.comm.grpc.response.ResponseQueue;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import io.grpc.Context;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.Response;

@@ -10,7 +10,7 @@ import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;

@@ -10,6 +10,8 @@ import static dev.grapevine.ledger.HandmadeChannel.PEER2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.time.EventLoop;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
@@ -26,8 +28,6 @@ import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.ServedChannel;
 import java.io.IOException;

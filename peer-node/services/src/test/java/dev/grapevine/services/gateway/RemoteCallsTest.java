@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.node.Await;
 import dev.grapevine.node.NodeResources;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.Refusal;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.crypto.ModelledCrypto;
@@ -14,8 +16,6 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.ScriptedPeer;

@@ -6,7 +6,7 @@ import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.ModelledCrypto;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.RecordedLedger;

@@ -8,7 +8,7 @@ import static dev.grapevine.ledger.Policies.memberOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;

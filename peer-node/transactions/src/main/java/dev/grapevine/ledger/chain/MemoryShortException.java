@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.chain;
 
-import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.base.large.LargeArrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.compose;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.Sha256;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

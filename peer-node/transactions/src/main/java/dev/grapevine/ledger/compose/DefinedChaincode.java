@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.compose;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.base.time.ClaimedTime;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.time.ClaimedTime;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;

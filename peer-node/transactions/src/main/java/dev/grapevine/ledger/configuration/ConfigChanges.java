@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.configuration;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.proto.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

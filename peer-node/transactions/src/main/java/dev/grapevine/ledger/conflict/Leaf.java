@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.conflict;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.Sha256;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;

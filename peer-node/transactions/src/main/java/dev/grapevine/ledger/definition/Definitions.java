@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.definition;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.state.WorldState;
-import dev.grapevine.proto.cache.DigestCache;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;

@@ -1,14 +1,14 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.policy.DeepStack;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.cache.DigestCache;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

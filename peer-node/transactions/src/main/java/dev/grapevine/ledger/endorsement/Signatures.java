@@ -1,17 +1,17 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.base.cache.CacheBudget;
+import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.config.Msps;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.reason.Wording;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.cache.CacheBudget;
-import dev.grapevine.proto.cache.DigestCache;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

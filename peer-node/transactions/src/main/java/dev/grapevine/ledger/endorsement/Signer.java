@@ -1,13 +1,13 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.cache.DigestCache;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;

@@ -2,10 +2,10 @@ package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import dev.grapevine.crypto.FieldSpan;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
-import dev.grapevine.proto.time.ClaimedTime;
+import dev.grapevine.base.time.ClaimedTime;
+import dev.grapevine.crypto.wire.FieldSpan;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import java.time.Instant;
 import java.util.Objects;
 import org.hyperledger.fabric.protos.common.ChannelHeader;

@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.ledger.reason.Reason;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.HashedRWSet;

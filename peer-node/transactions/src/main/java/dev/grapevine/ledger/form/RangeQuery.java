@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.wire.Fields;
 import java.util.List;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.QueryReads;

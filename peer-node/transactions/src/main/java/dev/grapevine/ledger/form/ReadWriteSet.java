@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldSpan;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.crypto.wire.FieldSpan;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.form.KeyAccess.MetadataWrite;
 import dev.grapevine.ledger.form.KeyAccess.Read;
 import dev.grapevine.ledger.form.KeyAccess.Write;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.MessageType;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

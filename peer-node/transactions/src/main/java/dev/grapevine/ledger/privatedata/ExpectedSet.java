@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.privatedata;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.state.KeyOrder;
-import dev.grapevine.proto.Sha256;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

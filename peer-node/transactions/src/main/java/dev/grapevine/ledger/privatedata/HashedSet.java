@@ -1,8 +1,9 @@
 package dev.grapevine.ledger.privatedata;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldCursor;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
@@ -11,7 +12,6 @@ import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.proto.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

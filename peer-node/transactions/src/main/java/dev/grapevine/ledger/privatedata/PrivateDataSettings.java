@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.privatedata;
 
 import com.google.common.base.Splitter;
+import dev.grapevine.base.settings.PrivateDataKeys;
+import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.settings.PrivateDataKeys;
-import dev.grapevine.proto.settings.SettingValues;
 import java.time.Duration;
 import java.util.List;
 

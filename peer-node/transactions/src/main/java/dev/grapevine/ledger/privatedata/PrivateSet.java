@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.privatedata;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldCursor;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.ledger.form.KeyAccess;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -6,7 +6,7 @@ import com.ibm.icu.text.Normalizer2;
 import com.ibm.icu.text.RawCollationKey;
 import com.ibm.icu.text.RuleBasedCollator;
 import com.ibm.icu.util.ULocale;
-import dev.grapevine.proto.cache.PerThread;
+import dev.grapevine.base.cache.PerThread;
 
 /**
  * ICU's root collation of strings, in linear time and without memory that outlasts a call. Safe from any thread.

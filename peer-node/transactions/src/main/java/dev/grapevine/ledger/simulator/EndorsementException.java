@@ -1,6 +1,6 @@
 package dev.grapevine.ledger.simulator;
 
-import dev.grapevine.proto.time.Completions;
+import dev.grapevine.base.time.Completions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,9 @@ package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.memory.ParentBudget;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.document.Document;
-import dev.grapevine.proto.memory.ParentBudget;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

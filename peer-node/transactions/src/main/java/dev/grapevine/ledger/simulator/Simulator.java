@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.Height;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.update.CouchDbRules;
-import dev.grapevine.proto.Sha256;
 import java.util.Iterator;
 import java.util.NavigableMap;
 import java.util.Objects;

@@ -1,13 +1,13 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.store.StoreView.CollectionsRecord;
 import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.ledger.store.StoreView.Visitor;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -2,8 +2,8 @@ package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.ledger.document.StringLiteral;
 import dev.grapevine.ledger.form.JsonObject;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
-import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

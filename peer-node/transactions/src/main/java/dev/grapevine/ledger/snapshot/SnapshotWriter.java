@@ -1,7 +1,8 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
+import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

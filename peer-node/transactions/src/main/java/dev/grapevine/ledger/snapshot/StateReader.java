@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldCursor;
+import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;

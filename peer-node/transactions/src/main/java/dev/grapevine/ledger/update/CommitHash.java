@@ -2,10 +2,10 @@ package dev.grapevine.ledger.update;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.grapevine.base.DirectBytes;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.proto.DirectBytes;
-import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Varint;
 import java.io.IOException;
 import java.io.OutputStream;

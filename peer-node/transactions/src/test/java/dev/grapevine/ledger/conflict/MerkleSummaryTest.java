@@ -3,6 +3,7 @@ package dev.grapevine.ledger.conflict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.form.RangeQuery;
 import dev.grapevine.ledger.form.RangeQuery.Summary;
 import dev.grapevine.ledger.state.Height;
@@ -12,7 +13,6 @@ import dev.grapevine.ledger.store.SnapshotPart;
 import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.ledger.update.Updates;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

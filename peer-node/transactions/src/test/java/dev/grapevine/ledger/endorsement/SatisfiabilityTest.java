@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.endorsement;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -13,6 +12,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

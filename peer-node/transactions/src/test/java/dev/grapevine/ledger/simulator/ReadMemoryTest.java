@@ -3,9 +3,9 @@ package dev.grapevine.ledger.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.ParentBudget;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.ParentBudget;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 

@@ -3,11 +3,11 @@ package dev.grapevine.ledger.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import org.junit.jupiter.api.Test;
 
 class CommitHashTest {

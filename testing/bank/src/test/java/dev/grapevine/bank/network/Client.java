@@ -5,7 +5,7 @@ import dev.grapevine.bank.checks.Chain;
 import dev.grapevine.bank.checks.CommitsAreKept;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;

@@ -1,6 +1,6 @@
 package dev.grapevine.bank.network;
 
-import dev.grapevine.ledger.takeover.GoBlockFile;
+import dev.grapevine.migration.takeover.GoBlockFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

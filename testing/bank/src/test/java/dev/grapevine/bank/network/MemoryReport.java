@@ -1,9 +1,9 @@
 package dev.grapevine.bank.network;
 
 import com.google.common.collect.Maps;
-import dev.grapevine.comm.grpc.Buffers;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Account.Area;
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Account.Area;
+import dev.grapevine.comm.grpc.wire.Buffers;
 import io.grpc.netty.shaded.io.netty.buffer.PoolChunkMetric;
 import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import java.lang.management.BufferPoolMXBean;

@@ -6,8 +6,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.grapevine.bank.checks.Journal;
 import dev.grapevine.bank.checks.PeersDoNotCrash;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;

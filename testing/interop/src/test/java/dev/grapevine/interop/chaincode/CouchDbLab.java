@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.CouchDb;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.LabPeer;

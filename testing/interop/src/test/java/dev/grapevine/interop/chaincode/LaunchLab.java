@@ -3,12 +3,12 @@ package dev.grapevine.interop.chaincode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

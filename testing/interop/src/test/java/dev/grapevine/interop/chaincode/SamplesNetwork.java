@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.Input;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.GoPeer;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.interop.lab.ChannelAdministration;
@@ -17,7 +18,6 @@ import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

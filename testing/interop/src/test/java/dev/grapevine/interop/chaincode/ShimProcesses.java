@@ -1,10 +1,10 @@
 package dev.grapevine.interop.chaincode;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.demo.DemoContract;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;

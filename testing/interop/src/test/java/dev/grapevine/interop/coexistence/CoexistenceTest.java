@@ -2,8 +2,8 @@ package dev.grapevine.interop.coexistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
 import dev.grapevine.interop.lab.FabricScenario;
-import dev.grapevine.proto.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.grapevine.interop.coexistence;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.interop.lab.Folders;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.grapevine.interop.coexistence;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.interop.chaincode.SampleChaincode;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.LabPeer;

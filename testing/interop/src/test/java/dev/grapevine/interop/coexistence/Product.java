@@ -2,9 +2,9 @@ package dev.grapevine.interop.coexistence;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.Folders;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.grapevine.interop.differential;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

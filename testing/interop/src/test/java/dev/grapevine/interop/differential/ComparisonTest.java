@@ -3,9 +3,9 @@ package dev.grapevine.interop.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

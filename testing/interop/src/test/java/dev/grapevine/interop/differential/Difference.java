@@ -1,6 +1,6 @@
 package dev.grapevine.interop.differential;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 
 /** A fact on which the peers disagree. A value is empty if that peer lacks the fact. */
 record Difference(Fact fact, String reference, String subject) {

@@ -1,5 +1,6 @@
 package dev.grapevine.interop.differential;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
@@ -17,7 +18,6 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.admin.ChannelCondition;

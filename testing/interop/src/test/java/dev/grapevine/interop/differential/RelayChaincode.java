@@ -2,6 +2,7 @@ package dev.grapevine.interop.differential;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.script.Invocation;
 import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.cli.chaincode.ServicePackage;
@@ -9,7 +10,6 @@ import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;

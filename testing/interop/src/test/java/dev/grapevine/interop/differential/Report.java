@@ -1,9 +1,9 @@
 package dev.grapevine.interop.differential;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package dev.grapevine.interop.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.Grapevine;
-import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

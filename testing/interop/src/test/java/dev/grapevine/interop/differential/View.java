@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Parser;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.chaincode.script.Invocation;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package dev.grapevine.interop.distance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.grapevine.gossipservice.supply.Duty;
 import dev.grapevine.interop.chaincode.SampleChaincode;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -14,7 +15,6 @@ import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.Leadership;
 import dev.grapevine.interop.lab.OrderingService;
 import dev.grapevine.laboratory.bench.processes.Line;
-import dev.grapevine.peer.supply.Duty;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;

@@ -51,7 +51,7 @@ public final class ChannelAdministration {
                             SignatureProvider.bouncyCastle())
                     .value()
                     .sequence();
-        } catch (dev.grapevine.cli.CommandFailure e) {
+        } catch (dev.grapevine.cli.console.CommandFailure e) {
             return -1;
         }
     }

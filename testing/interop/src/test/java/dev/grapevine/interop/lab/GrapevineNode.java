@@ -1,8 +1,8 @@
 package dev.grapevine.interop.lab;
 
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,10 +1,10 @@
 package dev.grapevine.interop.lab;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.console.CommandFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;

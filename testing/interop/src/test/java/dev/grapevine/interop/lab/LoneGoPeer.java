@@ -1,12 +1,12 @@
 package dev.grapevine.interop.lab;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.time.ClaimedTime;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.RecordedNetwork;
-import dev.grapevine.proto.time.ClaimedTime;
 import dev.grapevine.state.deliver.SeekRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

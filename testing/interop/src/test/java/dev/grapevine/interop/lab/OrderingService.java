@@ -1,9 +1,9 @@
 package dev.grapevine.interop.lab;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChannelId;

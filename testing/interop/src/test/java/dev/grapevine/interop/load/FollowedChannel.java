@@ -1,6 +1,6 @@
 package dev.grapevine.interop.load;
 
-import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.LabPeer;

@@ -1,7 +1,7 @@
 package dev.grapevine.interop.load;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.CertificateIssuer;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.Organisation;

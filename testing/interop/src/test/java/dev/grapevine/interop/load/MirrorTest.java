@@ -3,6 +3,8 @@ package dev.grapevine.interop.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Closer;
+import dev.grapevine.base.Checkout;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.crypto.generate.ConfigEdits;
@@ -15,8 +17,6 @@ import dev.grapevine.interop.lab.NodeLog;
 import dev.grapevine.interop.lab.Organisation;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.Checkout;
-import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.Hex;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.grapevine.interop.load;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.TransactionScan;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.CertificateIssuer;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.Organisation;

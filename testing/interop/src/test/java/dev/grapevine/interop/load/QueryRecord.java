@@ -1,7 +1,7 @@
 package dev.grapevine.interop.load;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.proto.Sha256;
+import dev.grapevine.base.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;

@@ -1,12 +1,12 @@
 package dev.grapevine.interop.load;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.WorldState;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

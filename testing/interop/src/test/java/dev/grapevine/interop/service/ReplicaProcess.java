@@ -2,13 +2,13 @@ package dev.grapevine.interop.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
+import dev.grapevine.base.ChildJvm;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.NodeLog;
 import dev.grapevine.interop.lab.Organisation;
 import dev.grapevine.node.Await;
-import dev.grapevine.proto.Checkout;
-import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

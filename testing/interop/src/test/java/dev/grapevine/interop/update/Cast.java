@@ -2,8 +2,8 @@ package dev.grapevine.interop.update;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.ChangingOrganisation;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.Organisation;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.grapevine.interop.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChangingOrganisation;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
@@ -19,7 +20,6 @@ import dev.grapevine.interop.lab.RawBroadcast;
 import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.Endpoint;
 import java.io.File;
 import java.io.IOException;

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.deploy.PolicyText;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.PeerClient;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.crypto.generate.SignedEnvelope;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.RawBroadcast;
 import dev.grapevine.interop.update.Cast.Actor;
 import dev.grapevine.ledger.Policies;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.ConfigEdits;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.update.Cast.Actor;

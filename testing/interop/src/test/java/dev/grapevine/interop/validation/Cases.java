@@ -1,8 +1,8 @@
 package dev.grapevine.interop.validation;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.Fields;
-import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.compose.ChaincodeChanges;

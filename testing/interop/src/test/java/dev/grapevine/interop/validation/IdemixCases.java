@@ -14,9 +14,9 @@ import static dev.grapevine.ledger.Policies.a;
 import static dev.grapevine.ledger.Policies.outOf;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.FieldCursor;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.idemix.IdemixClient;
+import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
 import java.util.ArrayList;

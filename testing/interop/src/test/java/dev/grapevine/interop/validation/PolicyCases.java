@@ -14,8 +14,8 @@ import static dev.grapevine.ledger.HandmadeChannel.OTHER_PEER1;
 import static dev.grapevine.ledger.HandmadeChannel.PEER1;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.idemix.IdemixClient;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.compose.ChaincodeChanges;

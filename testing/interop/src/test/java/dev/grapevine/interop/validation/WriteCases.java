@@ -8,10 +8,10 @@ import static dev.grapevine.interop.validation.Cases.signedBy;
 import static dev.grapevine.interop.validation.Cases.text;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.Sha256;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;

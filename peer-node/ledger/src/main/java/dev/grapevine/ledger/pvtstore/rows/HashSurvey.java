@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
@@ -9,7 +10,6 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateSnapshot;
-import dev.grapevine.proto.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -10,7 +11,6 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
-import dev.grapevine.proto.Sha256;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.grapevine.services.gateway.failover;
 
-import dev.grapevine.proto.time.Timeouts;
+import dev.grapevine.base.time.Timeouts;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import java.time.Duration;

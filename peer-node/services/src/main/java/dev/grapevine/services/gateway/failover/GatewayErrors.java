@@ -2,11 +2,11 @@ package dev.grapevine.services.gateway.failover;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.base.time.Completions;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.node.NotRunningException;
-import dev.grapevine.proto.time.Completions;
 import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,9 +1,9 @@
 package dev.grapevine.services.gateway.failover;
 
+import dev.grapevine.base.memory.Account;
+import dev.grapevine.base.memory.Charge;
+import dev.grapevine.base.memory.Quota;
 import dev.grapevine.comm.grpc.HealthCheck;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.proto.memory.Quota;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;

@@ -1,6 +1,6 @@
 package dev.grapevine.services.gateway.failover;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

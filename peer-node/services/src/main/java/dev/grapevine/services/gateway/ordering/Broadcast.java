@@ -3,7 +3,7 @@ package dev.grapevine.services.gateway.ordering;
 import static org.hyperledger.fabric.protos.common.Status.SERVICE_UNAVAILABLE;
 import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
 
-import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;

@@ -1,6 +1,6 @@
 package dev.grapevine.services.gateway.ordering;
 
-import dev.grapevine.proto.Printable;
+import dev.grapevine.base.Printable;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import java.time.Duration;
 import java.util.Map;

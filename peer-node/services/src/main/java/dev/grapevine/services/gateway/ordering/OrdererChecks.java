@@ -2,7 +2,7 @@ package dev.grapevine.services.gateway.ordering;
 
 import com.google.protobuf.Empty;
 import dev.grapevine.comm.grpc.HealthCheck;
-import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.NodeConnection;

@@ -1,8 +1,8 @@
 package dev.grapevine.services.gateway.ordering;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;

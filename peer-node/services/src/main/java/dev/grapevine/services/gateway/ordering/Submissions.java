@@ -1,9 +1,9 @@
 package dev.grapevine.services.gateway.ordering;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.services.ServedChannel;

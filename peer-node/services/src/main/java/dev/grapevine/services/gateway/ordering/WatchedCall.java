@@ -1,7 +1,7 @@
 package dev.grapevine.services.gateway.ordering;
 
 import com.google.protobuf.MessageLite;
-import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.comm.grpc.wire.Reasons;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.NodeConnection;

@@ -1,7 +1,7 @@
 package dev.grapevine.services.gateway.failover;
 
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.VirtualTime;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import java.time.Duration;

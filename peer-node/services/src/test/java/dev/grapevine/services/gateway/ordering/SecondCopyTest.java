@@ -3,9 +3,9 @@ package dev.grapevine.services.gateway.ordering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.Checkout;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.privatedata.HashedSet;
-import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.VisiblePeer;

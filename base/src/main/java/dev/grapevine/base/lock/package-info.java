@@ -1,0 +1,5 @@
+/** Locks between processes. */
+@NullMarked
+package dev.grapevine.base.lock;
+
+import org.jspecify.annotations.NullMarked;

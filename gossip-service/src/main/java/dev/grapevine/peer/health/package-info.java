@@ -1,5 +1,0 @@
-/** Detects the conditions of replication, such as a stalled channel, and reports them to each channel's conditions. */
-@NullMarked
-package dev.grapevine.peer.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * A ledger peer on its loop: the protocol modules wired together, the joined channels, and the one place where a configuration
- * block takes effect. What the world looks like (transport, ledgers, ordering service, trust) comes in through {@link
- * dev.grapevine.peer.replication.PeerPorts}, so that the simulator runs these very classes.
- */
-@NullMarked
-package dev.grapevine.peer.replication;
-
-import org.jspecify.annotations.NullMarked;

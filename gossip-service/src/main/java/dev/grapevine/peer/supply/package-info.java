@@ -1,5 +1,0 @@
-/** Decides, as a pure function, whether a peer pulls a channel's blocks from the ordering service, passes them on, and may lead. */
-@NullMarked
-package dev.grapevine.peer.supply;
-
-import org.jspecify.annotations.NullMarked;

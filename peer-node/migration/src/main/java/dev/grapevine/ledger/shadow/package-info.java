@@ -1,5 +1,0 @@
-/** Validates a Go peer's chain a second time, and compares the results block by block. */
-@NullMarked
-package dev.grapevine.ledger.shadow;
-
-import org.jspecify.annotations.NullMarked;

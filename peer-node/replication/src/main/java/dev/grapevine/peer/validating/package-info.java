@@ -1,5 +1,0 @@
-/** Adds private data and the comparison of validation results to a channel of the gossip service. */
-@NullMarked
-package dev.grapevine.peer.validating;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package dev.grapevine.privdata;
-
-/**
- * The outcome of a push.
- *
- * @param count how many members have stored the write set
- * @param failure why one member has not stored it; empty if none has failed
- */
-public record Copies(int count, String failure) {}

@@ -1,5 +1,0 @@
-/** Locks between processes. */
-@NullMarked
-package dev.grapevine.proto.lock;
-
-import org.jspecify.annotations.NullMarked;

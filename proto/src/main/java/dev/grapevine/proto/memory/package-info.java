@@ -1,5 +1,0 @@
-/** The memory budget of the process and its named accounts. */
-@NullMarked
-package dev.grapevine.proto.memory;
-
-import org.jspecify.annotations.NullMarked;
