@@ -123,7 +123,6 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

@@ -24,7 +24,6 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-cli</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-simulation</artifactId></dependency>
     <!-- The simulator needs these fixtures at run time. -->
-    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-base</artifactId><type>test-jar</type><scope>compile</scope></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type><scope>compile</scope></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId><type>test-jar</type><scope>compile</scope></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-comm</artifactId><type>test-jar</type><scope>compile</scope></dependency>
