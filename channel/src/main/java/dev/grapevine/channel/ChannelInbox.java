@@ -4,7 +4,6 @@ import dev.grapevine.channel.spread.BlockSpread;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.pull.PullEngine;
-import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Extension;

@@ -75,8 +75,9 @@ class SharedDataTest {
             there.set("banned", SetRule.ADDITION_WINS).add("mallory").join();
             there.counter("jobs").add(2).join();
             here.counter("jobs").add(3).join();
-            eventually(() -> assertThat(events).extracting(SharedEvents.Event::value, SharedEvents.Event::publisher).containsExactlyInAnyOrder(tuple(OTHER, first.pkiId()),
-                            tuple(ADDRESS, second.pkiId())));
+            eventually(() -> assertThat(events)
+                    .extracting(SharedEvents.Event::value, SharedEvents.Event::publisher)
+                    .containsExactlyInAnyOrder(tuple(OTHER, first.pkiId()), tuple(ADDRESS, second.pkiId())));
             eventually(() ->
                     assertThat(here.set("banned", SetRule.ADDITION_WINS).all()).containsExactly("mallory"));
             eventually(() -> assertThat(here.counter("jobs").get()).isEqualTo(5));
@@ -84,7 +85,9 @@ class SharedDataTest {
             ByteString largest = ByteString.copyFrom(new byte[64 << 10]);
             here.map("routes").put("largest", largest).heldBy(3).join();
             there.own("load").put(OTHER).join();
-            eventually(() -> assertThat(events).extracting(SharedEvents.Event::value, SharedEvents.Event::publisher).contains(tuple(OTHER, second.pkiId())));
+            eventually(() -> assertThat(events)
+                    .extracting(SharedEvents.Event::value, SharedEvents.Event::publisher)
+                    .contains(tuple(OTHER, second.pkiId())));
         }
     }
 

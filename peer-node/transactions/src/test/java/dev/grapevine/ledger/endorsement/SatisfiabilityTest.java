@@ -13,7 +13,6 @@ import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Config;
