@@ -19,7 +19,7 @@ final class OldLibraries {
     private static final List<Minimum> MINIMUMS = List.of(
             new Minimum("guava", "32.0.1", "com/google/common/base/Joiner"),
             new Minimum("snakeyaml", "2.2", "org/yaml/snakeyaml/Yaml"),
-            new Minimum("jackson-core", "2.15.0", "com/fasterxml/jackson/core/JsonFactory"),
+            new Minimum("jackson-core", "2.16.0", "com/fasterxml/jackson/core/JsonFactory"),
             new Minimum("jna", "5.13.0", "com/sun/jna/Native"),
             new Minimum("lz4-java", "1.10.1", "net/jpountz/lz4/LZ4Factory"),
             new Minimum("commons-compress", "1.27.1", "org/apache/commons/compress/archivers/ArchiveEntry"),

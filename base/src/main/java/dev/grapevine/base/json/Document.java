@@ -12,15 +12,17 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** The text of a JSON document. Jackson parses it, and like Go accepts only the grammar of RFC 8259. */
 final class Document {
     private static final int MAX_DEPTH = 500;
     private static final int MAX_VALUES = 1_000_000;
 
-    /** Strings and numbers may have any length, as in Go. Keys come from users, so no shared table keeps them. */
+    /** Keys, strings and numbers may have any length, as in Go. Keys come from users, so no shared table keeps them. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNameLength(Integer.MAX_VALUE)
                     .maxStringLength(Integer.MAX_VALUE)
                     .maxNumberLength(Integer.MAX_VALUE)
                     .build())
@@ -34,6 +36,10 @@ final class Document {
     /** An unknown word may be a secret whose quotes are missing. */
     private static final String LONG_WORD = "(?<=token '[^']{" + Node.MAX_QUOTED + "})[^']+";
 
+    /** Matches an escaped backslash, a surrogate pair, or in its group a lone surrogate. */
+    private static final Pattern ESCAPE = Pattern.compile(
+            "\\\\\\\\|\\\\u[dD][89abAB]\\p{XDigit}{2}\\\\u[dD][c-fC-F]\\p{XDigit}{2}|(\\\\u[dD][89a-fA-F]\\p{XDigit}{2})");
+
     private final String name;
     private final String text;
     private int values;
@@ -45,7 +51,7 @@ final class Document {
     }
 
     Node parse() throws JsonException {
-        try (JsonParser parser = JSON.createParser(text.toCharArray())) {
+        try (JsonParser parser = JSON.createParser(withoutLoneSurrogates().toCharArray())) {
             return root(parser);
         } catch (JsonException e) {
             throw e;
@@ -78,7 +84,7 @@ final class Document {
                     offset,
                     "the JSON has more than " + (depth > MAX_DEPTH ? MAX_DEPTH + " levels" : MAX_VALUES + " values"));
         }
-        String key = withoutLoneSurrogates(Objects.requireNonNullElse(parser.currentName(), ""));
+        String key = Objects.requireNonNullElse(parser.currentName(), "");
         Kind kind = switch (parser.currentToken()) {
             case START_OBJECT -> Kind.OBJECT;
             case START_ARRAY -> Kind.ARRAY;
@@ -88,7 +94,7 @@ final class Document {
             default -> Kind.NUMBER;
         };
         if (parser.currentToken().isScalarValue()) {
-            return new Node(offset, key, kind, withoutLoneSurrogates(parser.getText()), List.of());
+            return new Node(offset, key, kind, parser.getText(), List.of());
         }
         List<Node> children = new ArrayList<>();
         while (!parser.nextValue().isStructEnd()) {
@@ -101,11 +107,9 @@ final class Document {
         return (int) parser.currentTokenLocation().getCharOffset();
     }
 
-    private static String withoutLoneSurrogates(String contents) {
-        StringBuilder valid = new StringBuilder(contents.length());
-        contents.codePoints()
-                .forEach(c -> valid.appendCodePoint(Character.getType(c) == Character.SURROGATE ? '\ufffd' : c));
-        return valid.toString();
+    /** Go reads a lone surrogate as U+FFFD, whereas Jackson keeps it in a value and refuses it in a key. All offsets stay the same. */
+    private String withoutLoneSurrogates() {
+        return ESCAPE.matcher(text).replaceAll(escape -> escape.group(1) == null ? "$0" : "\\\\ufffd");
     }
 
     /** An error at an offset into the text. */

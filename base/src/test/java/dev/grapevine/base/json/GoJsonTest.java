@@ -96,6 +96,27 @@ class GoJsonTest {
     }
 
     @Test
+    void readsALongKeyAsGoDoes() throws JsonException {
+        assertThat(parse("{\"" + "k".repeat(50_001) + "\": 1, \"type\": \"golang\"}")
+                        .field("type")
+                        .string())
+                .isEqualTo("golang");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    \\ud800 | \ufffd
+    a\\uDC00b | a\ufffdb
+    \\ud800\\u0041 | \ufffdA
+    \\ud800\\ud83d\\ude00\\ude00 | \ufffd\ud83d\ude00\ufffd
+    \\\\ud800 | \\ud800
+    \\\\\\ud800 | \\\ufffd
+    """)
+    void replacesLoneSurrogatesInKeysAndValuesAsGoDoes(String escaped, String meant) throws JsonException {
+        assertThat(parse("{\"" + escaped + "\": \"" + escaped + "\"}").any()).isEqualTo(Map.of(meant, meant));
+    }
+
+    @Test
     void readsValuesAsTheyWereTyped() throws JsonException {
         assertThat(parse("{\n\t\"z\": [1.10, true, null],\n\t\"a\": \"x\\/y\"}").asTyped())
                 .hasToString("{z=[1.10, true, null], a=x/y}");
