@@ -18,6 +18,9 @@ public final class Printable {
     /** Characters that stay of the end, where a message tells its reason. */
     private static final int END = 500;
 
+    /** This Unicode plane has only tags and variation selectors, which can hide a whole text behind one visible character. */
+    private static final int SPECIAL_PURPOSE_PLANE = 14;
+
     private Printable() {}
 
     /** One line in which characters that cannot be seen stand as they are written in Java. */
@@ -66,7 +69,9 @@ public final class Printable {
         StringBuilder escaped = null;
         for (int i = 0; i < text.length(); i++) {
             char next = text.charAt(i);
-            boolean seen = isVisible(next) || (keepsLines && (next == '\n' || next == '\t'));
+            boolean isPairEnd = i > 0 && Character.isSurrogatePair(text.charAt(i - 1), next);
+            int codePoint = text.codePointAt(isPairEnd ? i - 1 : i);
+            boolean seen = isVisible(codePoint) || (keepsLines && (next == '\n' || next == '\t'));
             if (!seen && escaped == null) {
                 escaped = new StringBuilder(text.length() + 16).append(text, 0, i);
             }
@@ -78,13 +83,17 @@ public final class Printable {
     }
 
     /** Not what ends lines, controls a terminal, changes the direction of writing or takes no room. */
-    private static boolean isVisible(char next) {
+    private static boolean isVisible(int next) {
+        if (next >>> Character.SIZE == SPECIAL_PURPOSE_PLANE) {
+            return false;
+        }
         return (next >= ' ' && next < 0x7f)
                 || switch (Character.getType(next)) {
                     case Character.CONTROL,
                             Character.FORMAT,
                             Character.LINE_SEPARATOR,
                             Character.PARAGRAPH_SEPARATOR,
+                            Character.SURROGATE,
                             Character.UNASSIGNED -> false;
                     default -> true;
                 };

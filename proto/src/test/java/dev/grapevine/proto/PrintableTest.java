@@ -25,6 +25,17 @@ class PrintableTest {
     }
 
     @Test
+    void invisibleCharactersBeyondTheBasicPlaneAreShownAsSurrogatePairs() {
+        String tag = Character.toString(0xe0041);
+        String variationSelector = Character.toString(0xe0100);
+        String musicalControl = Character.toString(0x1d173);
+
+        assertThat(Printable.of("a" + tag + "😀" + variationSelector)).isEqualTo("a\\udb40\\udc41😀\\udb40\\udd00");
+        assertThat(Printable.lines(musicalControl + "\n")).isEqualTo("\\ud834\\udd73\n");
+        assertThat(Printable.of(tag.substring(0, 1) + "b")).isEqualTo("\\udb40b");
+    }
+
+    @Test
     void whatCanBeReadStaysAsItIs() {
         assertThat(Printable.of("Büro 株式会社 😀 \\n")).isEqualTo("Büro 株式会社 😀 \\n");
     }
