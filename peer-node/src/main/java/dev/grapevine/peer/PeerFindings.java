@@ -25,7 +25,9 @@ import dev.grapevine.services.ServedChannels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,9 @@ final class PeerFindings {
     /** How often the findings that need the disk are updated. */
     private static final Duration REFRESH = Duration.ofSeconds(5);
 
+    private static final Set<String> OF_DEFINITIONS =
+            Set.of(Problem.CHAINCODE_NOT_APPROVED.label(), Problem.POLICY_UNSATISFIABLE.label());
+
     private final Scheduler loop;
     private final Executor services;
     private final Replication replication;
@@ -51,7 +56,7 @@ final class PeerFindings {
     /** The channels that the peer only replicates. */
     private final List<String> ignored;
 
-    private volatile List<HealthFinding> cached = List.of();
+    private volatile Map<ChannelId, List<HealthFinding>> cached = Map.of();
     private CompletableFuture<Void> refreshing = CompletableFuture.completedFuture(null);
 
     PeerFindings(
@@ -84,9 +89,22 @@ final class PeerFindings {
         List<HealthFinding> findings = new ArrayList<>();
         channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
         findings.addAll(ofGossip);
-        cached.forEach(finding -> withOtherPeers(finding).ifPresent(findings::add));
+        // The cache outlasts a channel that has been left, whose findings would bring back its metrics.
+        for (ChannelId open : channels.names()) {
+            cached.getOrDefault(open, List.of()).stream()
+                    .filter(finding -> !mayBeOutdated(finding, ofGossip))
+                    .forEach(finding -> withOtherPeers(finding).ifPresent(findings::add));
+        }
         findings.addAll(others);
         return findings.stream().map(this::unlessIgnored).toList();
+    }
+
+    /** A peer that catches up passes through old definitions and configurations, whose faults may have been repaired long ago. */
+    static boolean mayBeOutdated(HealthFinding finding, List<HealthFinding> others) {
+        return OF_DEFINITIONS.contains(finding.name())
+                && others.stream()
+                        .anyMatch(other -> other.name().equals(Problem.CATCHING_UP.label())
+                                && other.channel().equals(finding.channel()));
     }
 
     /** A peer need not have every package, because its gateway calls another peer of the organisation. That peer may be offline. */
@@ -144,10 +162,8 @@ final class PeerFindings {
         if (refreshing.isDone()) {
             refreshing = CompletableFuture.completedFuture(channels)
                     .thenAcceptAsync(
-                            open -> cached = open.all().stream()
-                                    .map(this::read)
-                                    .flatMap(List::stream)
-                                    .toList(),
+                            open -> cached =
+                                    open.all().stream().collect(Collectors.toMap(ServedChannel::id, this::read)),
                             services);
         }
         return refreshing.copy().orTimeout(1, TimeUnit.SECONDS).exceptionally(busy -> null);

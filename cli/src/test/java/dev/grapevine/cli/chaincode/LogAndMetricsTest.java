@@ -123,6 +123,9 @@ class LogAndMetricsTest {
                 .containsPattern("deliver_streams_closed [1-9]")
                 .containsPattern("gossip_privdata_commit_block_duration_count\\{channel=\"lab\"} [1-9]"));
 
+        eventually(() -> assertThat(network.org1.running.findings().join())
+                .anyMatch(finding -> finding.component().equals("chaincode cc")));
+
         assertThat(network.org1.running.leave(CHANNEL).join().isAccepted()).isTrue();
         // The slowest of the periodic reports comes every 5 s.
         Await.stays(
