@@ -184,11 +184,13 @@ final class BlockAdmission {
         return true;
     }
 
-    /** Counts a block, or an answer full of them, that was turned away. */
+    /** Counts a block, or an answer full of them, that was turned away. A channel that has been left must get no new series. */
     boolean refuse(String reason) {
-        GOSSIP_STATE_BLOCKS_REFUSED
-                .in(context.meters(), context.channel().name(), reason)
-                .increment();
+        if (!halt.isStopped()) {
+            GOSSIP_STATE_BLOCKS_REFUSED
+                    .in(context.meters(), context.channel().name(), reason)
+                    .increment();
+        }
         return false;
     }
 }

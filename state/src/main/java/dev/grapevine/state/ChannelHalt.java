@@ -16,6 +16,7 @@ final class ChannelHalt {
     private final Runnable onHalt;
     private @Nullable String reason;
     private @Nullable String obstacle;
+    private boolean isStopped;
 
     ChannelHalt(ChannelId channel, Runnable onHalt) {
         this.onHalt = onHalt;
@@ -26,6 +27,11 @@ final class ChannelHalt {
         return reason != null;
     }
 
+    /** Whether this peer has left the channel or is stopping. */
+    boolean isStopped() {
+        return isStopped;
+    }
+
     /** Why it commits nothing at the moment. */
     Optional<String> reason() {
         return Optional.ofNullable(reason == null ? obstacle : reason);
@@ -33,6 +39,7 @@ final class ChannelHalt {
 
     /** Ends the channel's work without alarm: this peer leaves it or stops. */
     void quietly() {
+        isStopped = true;
         if (reason == null) {
             reason = "stopped";
             onHalt.run();

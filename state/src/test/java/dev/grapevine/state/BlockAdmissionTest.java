@@ -34,6 +34,17 @@ class BlockAdmissionTest {
     }
 
     @Test
+    void aBlockThatIsVerifiedAfterTheChannelWasLeftBringsNoSeriesBack() {
+        Peer peer = network.peer("peer", 1);
+        peer.pipeline.stop();
+
+        assertThat(peer.pipeline.addGossiped(network.chain.block(1), Peer.SENDER))
+                .isFalse();
+
+        assertThat(peer.numbers.value("gossip_state_blocks_refused", "halted")).isZero();
+    }
+
+    @Test
     void holdsTheOrderersStreamBackWhenTheBufferIsFullAndLetsItGoOnWithRoom() {
         Peer peer = network.peer("peer", 1);
         for (int number = 2; number <= 43; number++) {
