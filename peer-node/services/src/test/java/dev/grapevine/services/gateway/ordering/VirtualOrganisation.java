@@ -3,12 +3,14 @@ package dev.grapevine.services.gateway.ordering;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.services.gateway.failover.CallTimes;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.gateway.failover.VirtualClock;
 import dev.grapevine.services.gateway.failover.VirtualNetwork;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
@@ -57,6 +59,9 @@ final class VirtualOrganisation {
         Duration deadline;
         Status status;
         Duration took;
+
+        /** The fields that the log would show if the call was slow. */
+        String times;
 
         Fate(boolean isRepeatable) {
             this.isRepeatable = isRepeatable;
@@ -247,13 +252,25 @@ final class VirtualOrganisation {
                         .toList())));
         clock.in(millis, () -> {
             long began = clock.nanoTime();
+            CallTimes times = new CallTimes(clock);
             CompletableFuture<?> unused = clock.serve(
-                            seconds == 0 ? null : clock.deadlineAfter(fate.deadline), () -> gateway.order(submitted))
+                            seconds == 0 ? null : clock.deadlineAfter(fate.deadline), () -> order(submitted, times))
                     .whenComplete((response, failure) -> {
                         fate.status = failure == null ? Status.OK : Status.fromThrowable(failure);
                         fate.took = clock.since(began);
+                        fate.times = times.describe();
                     });
         });
         return fate;
+    }
+
+    private CompletableFuture<SubmitResponse> order(Submitted submitted, CallTimes times) {
+        Context timed = times.in(Context.current());
+        Context outside = timed.attach();
+        try {
+            return gateway.order(submitted);
+        } finally {
+            timed.detach(outside);
+        }
     }
 }
