@@ -106,6 +106,30 @@ class FalseAccusationTest {
     }
 
     @Test
+    void aLateFarewellOfTheProcessBeforeHarmsNoRestartedPeer() {
+        TestPeer before = peers.get(10);
+        Extension farewell = farewellOf(before, 0);
+        List<TestPeer> others = peers.stream().filter(peer -> peer != before).toList();
+        before.crash();
+        network.run(Duration.ofSeconds(30));
+        assertThat(others).noneMatch(peer -> peer.sees(before));
+        others.forEach(peer -> peer.events.clear());
+
+        TestPeer after = before.restarted().start();
+        ByteString signed = SignedGossipMessage.signed(
+                        Extensions.message(farewell).message(), after.identity)
+                .wire();
+        for (int round = 0; round < 20; round++) {
+            others.forEach(peer -> network.deliver(after, peer, AliveMessages.rumour(signed)));
+            network.run(Duration.ofMillis(500));
+        }
+
+        assertThat(others)
+                .allMatch(peer -> peer.sees(after))
+                .allMatch(peer -> peer.events.stream().noneMatch(event -> event.startsWith("left")));
+    }
+
+    @Test
     void garbageIsRejected() {
         for (ByteString garbage : List.of(ByteString.copyFromUtf8("x"), ByteString.EMPTY)) {
             network.deliver(peers.get(0), peers.get(1), AliveMessages.rumour(garbage));
