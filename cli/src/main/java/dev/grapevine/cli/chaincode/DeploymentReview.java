@@ -28,6 +28,7 @@ record DeploymentReview(LifecycleClient lifecycle, Deployment deployment) {
     /** Returns what the user may not expect of approving the wanted definition with a package. */
     List<String> warnings(String packageId) {
         List<String> warnings = new ArrayList<>(unknownOrganisations());
+        warnings.addAll(takenOver());
         if (isPackageUnknown(packageId)) {
             warnings.add(
                     "this peer does not have the package that your organisation has approved, so its TLS settings and indexes are not kept");
@@ -47,6 +48,20 @@ record DeploymentReview(LifecycleClient lifecycle, Deployment deployment) {
                     }
                 });
         return warnings;
+    }
+
+    /** An update builds on the committed definition, so it also approves the settings that other organisations have changed. */
+    private List<String> takenOver() {
+        if (deployment.isInForce() || deployment.hasApprovedCommitted()) {
+            return List.of();
+        }
+        List<String> own = changes().stream().map(Change::setting).toList();
+        return deployment.lastApproval().stream()
+                .flatMap(last -> Change.between(last, deployment.committed()).stream())
+                .filter(change -> !own.contains(change.setting()))
+                .map(change -> "your organisation has not approved sequence "
+                        + deployment.committed().getSequence() + ", from which this update takes over " + change)
+                .toList();
     }
 
     /** A peer may lack the approved package, or the private data that names it. */

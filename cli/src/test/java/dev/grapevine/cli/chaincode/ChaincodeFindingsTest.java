@@ -185,6 +185,23 @@ class ChaincodeFindingsTest {
     }
 
     @Test
+    void anUpdateWarnsOfTheChangesThatItTakesOverFromAnUnapprovedDefinition() {
+        letOneOrganisationDecide();
+        eventually(() -> assertThat(network.org2.deploy("foreign", port).path("waiting_for"))
+                .isEmpty());
+        network.org2.deploy("shop", port, "--policy", "OR('Org2MSP.peer')");
+        awaitFinding("chaincode_not_approved", "chaincode shop");
+
+        CommandRun update = peer.run("deploy", "-n", "shop", "-v", "2");
+
+        assertThat(update.out()).contains("at sequence 3", "version: 1.0 -> 2");
+        assertThat(update.err())
+                .containsPattern("has not approved sequence 2, .*policy: .* -> .*Org2MSP.peer")
+                .doesNotContain("version:");
+        assertThat(peer.run("deploy", "-n", "shop", "-v", "3").err()).doesNotContain("has not approved");
+    }
+
+    @Test
     @Provokes("policy_unsatisfiable")
     void aPolicyThatNeedsARemovedOrganisationIsNamed() {
         String both = "AND('Org1MSP.peer', 'Org2MSP.peer')";
