@@ -14,12 +14,14 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way of a block from any {@link BlockSource} to the ledger of one channel. On the loop only.
@@ -135,12 +137,12 @@ public final class BlockPipeline implements BlockEntrance {
     /** Stage 3 for gossip, which is turned away when it is far ahead of the chain. */
     @Override
     public boolean addGossiped(VerifiedBlock block, PkiId sender) {
-        return admission.gossiped(block, announce(BlockSource.GOSSIP, peerName.apply(sender), block));
+        return admission.gossiped(block, announce(BlockSource.GOSSIP, sender, peerName.apply(sender), block));
     }
 
     /** Stage 3 for state transfer, which has asked only for blocks that have room. */
     void addTransferred(VerifiedBlock block, PkiId sender) {
-        admission.push(block, announce(BlockSource.STATE_TRANSFER, peerName.apply(sender), block));
+        admission.push(block, announce(BlockSource.STATE_TRANSFER, sender, peerName.apply(sender), block));
     }
 
     /**
@@ -150,12 +152,12 @@ public final class BlockPipeline implements BlockEntrance {
      */
     public void addDelivered(VerifiedBlock block, Runnable whenRoom) {
         lane.brought(block.number(), context.scheduler().nanoTime());
-        admission.delivered(block, announce(BlockSource.ORDERING_SERVICE, ordererName.get(), block), whenRoom);
+        admission.delivered(block, announce(BlockSource.ORDERING_SERVICE, null, ordererName.get(), block), whenRoom);
     }
 
     /** Stage 3 for the embedding program, which is treated like gossip. */
     public void addFromProgram(VerifiedBlock block) {
-        admission.gossiped(block, announce(BlockSource.PROGRAM, "", block));
+        admission.gossiped(block, announce(BlockSource.PROGRAM, null, "", block));
     }
 
     /** Stages 1 and 3 for the embedding program. {@code done} is told the block's number, or why the block was not taken. */
@@ -223,9 +225,9 @@ public final class BlockPipeline implements BlockEntrance {
                                 + "; add it again later");
     }
 
-    private Ledger.Arrival announce(BlockSource source, String sender, VerifiedBlock block) {
+    private Ledger.Arrival announce(BlockSource source, @Nullable PkiId peer, String sender, VerifiedBlock block) {
         onVerified.forEach(listener -> context.scheduler().attempt(() -> listener.accept(source, block)));
-        return new Ledger.Arrival(source, sender, context.scheduler().nanoTime());
+        return new Ledger.Arrival(source, peer, sender, context.scheduler().nanoTime());
     }
 
     /** Moves on every block that can move, whatever has kept it until now. */
@@ -272,6 +274,11 @@ public final class BlockPipeline implements BlockEntrance {
     public void nameSenders(Function<PkiId, String> peers, Supplier<String> orderer) {
         peerName = peers;
         ordererName = orderer;
+    }
+
+    /** Returns the arrivals of the newest blocks that the ledger has got, by their numbers. */
+    public Map<Long, Ledger.Arrival> newestArrivals() {
+        return commits.newestArrivals();
     }
 
     /** Why the channel commits nothing more; empty while it commits. */

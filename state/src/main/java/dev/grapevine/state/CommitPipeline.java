@@ -4,6 +4,7 @@ import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_COMMIT_DURAT
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_HEIGHT;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.BoundedMap;
 import dev.grapevine.base.large.HeapNeed;
 import dev.grapevine.base.time.Alarm;
 import dev.grapevine.base.time.Backoff;
@@ -41,6 +42,9 @@ final class CommitPipeline {
     private static final Backoff RETRIES = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final Duration HANGING = Duration.ofSeconds(30);
 
+    /** The number of appended blocks whose arrival is remembered. */
+    private static final int REMEMBERED = 64;
+
     private record Given(VerifiedBlock block, Ledger.Arrival arrival, long since) {}
 
     private final StateContext context;
@@ -53,6 +57,7 @@ final class CommitPipeline {
     private final List<Consumer<VerifiedBlock>> listeners = new ArrayList<>();
     private final Deque<Given> inFlight = new ArrayDeque<>();
     private final Map<Long, Ledger.Arrival> arrivals = new HashMap<>();
+    private final Map<Long, Ledger.Arrival> appended = BoundedMap.ofLastPut(REMEMBERED);
     private final Alarm again;
     private final List<Runnable> onLost = new ArrayList<>();
     private final List<Runnable> onProgress = new ArrayList<>();
@@ -109,6 +114,10 @@ final class CommitPipeline {
     /** Notes how a block of the buffer has arrived. A later copy replaces one that had to be given up. */
     void arrived(long number, Ledger.Arrival arrival) {
         arrivals.put(number, arrival);
+    }
+
+    Map<Long, Ledger.Arrival> newestArrivals() {
+        return Map.copyOf(appended);
     }
 
     /** Moves on as far as possible. Call it after anything was added to the buffer; at other times it does no harm. */
@@ -205,6 +214,7 @@ final class CommitPipeline {
 
     private void append(VerifiedBlock block) {
         Ledger.Arrival arrival = Objects.requireNonNull(arrivals.remove(block.number()));
+        appended.put(block.number(), arrival);
         Given given = new Given(block, arrival, context.scheduler().nanoTime());
         buffer.pop();
         inFlight.add(given);

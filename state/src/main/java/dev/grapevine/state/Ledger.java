@@ -2,6 +2,7 @@ package dev.grapevine.state;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.proto.PkiId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -15,10 +16,11 @@ public interface Ledger {
     /**
      * Says how a block has reached this peer.
      *
+     * @param peer null if the sender is not a peer
      * @param sender the address of a peer or an orderer, or the PKI-ID of a peer whose address is unknown; empty for the embedding program
      * @param nanoTime when the block had been verified
      */
-    record Arrival(BlockSource source, String sender, long nanoTime) {}
+    record Arrival(BlockSource source, @Nullable PkiId peer, String sender, long nanoTime) {}
 
     /** Number of blocks that are durably stored. */
     long height();

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,9 @@ class CommitPipelineTest {
         assertThat(arrivals)
                 .extracting(arrival -> arrival.source() + " " + arrival.sender())
                 .containsExactly("STATE_TRANSFER ahead", "GOSSIP pusher", "ORDERING_SERVICE orderer");
+        assertThat(arrivals.get(0).peer()).isEqualTo(ahead.id);
+        assertThat(peer.pipeline.newestArrivals())
+                .isEqualTo(Map.of(1L, arrivals.get(0), 2L, arrivals.get(1), 3L, arrivals.get(2)));
         assertThat(arrivals.get(1).nanoTime()).isLessThan(arrivals.get(0).nanoTime());
     }
 

@@ -1,6 +1,5 @@
 package dev.grapevine.gossipservice.replication;
 
-import dev.grapevine.base.BoundedMap;
 import dev.grapevine.base.Printable;
 import dev.grapevine.base.settings.ChannelKeys;
 import dev.grapevine.base.settings.DeliveryKeys;
@@ -22,7 +21,6 @@ import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,9 +41,6 @@ public final class DeliverControl {
     /** Heights of blocks that are committed within this time share one signature. */
     private static final Duration HEIGHT_DELAY = Duration.ofMillis(50);
 
-    /** The number of newest blocks whose origin is remembered. */
-    private static final int ORIGINS = 64;
-
     private final PeerNode peer;
     private final PkiId self;
     private final Scheduler scheduler;
@@ -59,7 +54,6 @@ public final class DeliverControl {
     private final ZoneEntrance entrance;
     private final Alarm review;
     private final Alarm heights;
-    private final Map<Long, BlockOrigin> origins = BoundedMap.ofLastPut(ORIGINS);
 
     private SupplyDecision decision;
     /** The peer on which that decision relies. */
@@ -140,8 +134,7 @@ public final class DeliverControl {
     }
 
     /** A block has come by gossip before this peer has pulled it. */
-    void blockArrived(long number, PkiId from) {
-        origins.putIfAbsent(number, new BlockOrigin(BlockOrigin.Way.GOSSIP, from.hex()));
+    void blockArrived(PkiId from) {
         lastSender = from;
         decision = decision.withGossipedBlock();
     }
@@ -183,10 +176,6 @@ public final class DeliverControl {
             channel.gossip(block);
         } else if (source == BlockSource.STATE_TRANSFER && !hasLeft) {
             shareFetched(block);
-        } else if (source == BlockSource.ORDERING_SERVICE) {
-            orderer()
-                    .ifPresent(address -> origins.putIfAbsent(
-                            block.number(), new BlockOrigin(BlockOrigin.Way.ORDERING_SERVICE, address)));
         }
     }
 
@@ -297,10 +286,5 @@ public final class DeliverControl {
     /** The address of the ordering node that this peer reads from; empty while it does not. */
     public Optional<String> orderer() {
         return deliver.source().map(OrdererEndpoint::address);
-    }
-
-    /** The origins of the newest blocks, by their numbers; those that had to be asked for are not among them. */
-    public Map<Long, BlockOrigin> origins() {
-        return Map.copyOf(origins);
     }
 }

@@ -167,7 +167,7 @@ public final class JoinedChannel {
     }
 
     private void arrived(VerifiedBlock block, PkiId from) {
-        control.blockArrived(block.number(), from);
+        control.blockArrived(from);
         scheduler.attempt(() -> arrivals.tell(block));
     }
 

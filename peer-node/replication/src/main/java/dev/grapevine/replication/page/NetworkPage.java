@@ -3,7 +3,6 @@ package dev.grapevine.replication.page;
 import static dev.grapevine.node.operations.JsonObject.writeArray;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.grapevine.gossipservice.replication.BlockOrigin;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
@@ -19,6 +18,7 @@ import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.replication.privdata.MissingReport;
+import dev.grapevine.state.Ledger;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -239,7 +239,7 @@ public final class NetworkPage implements Page {
         return blocks;
     }
 
-    private static JsonObject block(CommittedBlock block, @Nullable BlockOrigin origin) {
+    private static JsonObject block(CommittedBlock block, Ledger.@Nullable Arrival origin) {
         Map<String, Long> codes = block.transactions().stream()
                 .collect(Collectors.groupingBy(
                         transaction -> transaction.code().name(), TreeMap::new, Collectors.counting()));
@@ -248,8 +248,8 @@ public final class NetworkPage implements Page {
             json.writeStringField("hash", Hex.of(block.hash()));
             json.writeStringField("commit_hash", Hex.of(block.commitHash()));
             json.writeStringField(
-                    "way", origin == null ? "STATE_TRANSFER" : origin.way().name());
-            json.writeStringField("from", origin == null ? "" : origin.name());
+                    "way", origin == null ? "UNKNOWN" : origin.source().name());
+            json.writeStringField("from", origin == null ? "" : sender(origin));
             json.writeBooleanField("configuration", isConfiguration(block));
             writeNumbers(json, "codes", codes, code -> code);
             writeArray(
@@ -257,6 +257,11 @@ public final class NetworkPage implements Page {
                     "transactions",
                     block.transactions().stream().limit(TRANSACTIONS).map(NetworkPage::transaction));
         };
+    }
+
+    /** The page identifies a peer by its PKI-ID. */
+    private static String sender(Ledger.Arrival origin) {
+        return origin.peer() == null ? origin.sender() : origin.peer().hex();
     }
 
     private static boolean isConfiguration(CommittedBlock block) {

@@ -1,6 +1,5 @@
 package dev.grapevine.replication.page;
 
-import dev.grapevine.gossipservice.replication.BlockOrigin;
 import dev.grapevine.gossipservice.replication.JoinedChannel;
 import dev.grapevine.gossipservice.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
@@ -10,6 +9,7 @@ import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.replication.privdata.PrivateDataExchange;
 import dev.grapevine.replication.validating.ValidatingChannel;
+import dev.grapevine.state.Ledger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public record NetworkView(PkiId self, PeerList peers, List<Channel> channels) {
             Optional<String> orderer,
             Optional<String> halted,
             PeerList members,
-            Map<Long, BlockOrigin> origins,
+            Map<Long, Ledger.Arrival> origins,
             Map<PkiId, Long> handedOn,
             List<MissingCollection> missing,
             ChannelAgreement agreement,
@@ -78,7 +78,7 @@ public record NetworkView(PkiId self, PeerList peers, List<Channel> channels) {
                 joined.supply().orderer(),
                 joined.blocks().haltReason(),
                 members,
-                joined.supply().origins(),
+                joined.blocks().newestArrivals(),
                 joined.gossip().handedOn(),
                 ValidatingChannel.of(joined)
                         .privateData()
