@@ -97,13 +97,18 @@ public final class PeerOptions {
      */
     public static PeerOptions of(PeerConfiguration configuration) {
         NodeConfiguration node = configuration.node();
-        // The default path is relative to the file, which later changes no longer know.
-        SettingValues keys = configuration
-                .keys()
-                .with(IdentityKeys.MSP_CONFIG_PATH, node.mspConfigPath())
+        // A second reading would detect the machine's address again at each renewal of certificates.
+        return new PeerOptions(
+                new Choices(resolved(configuration.keys(), node), node.keys(), Optional.empty(), Set.of()),
+                NodeOptions.of(node),
+                resolved(configuration.settings(), node),
+                configuration.launch());
+    }
+
+    /** The default path is relative to the file, which later changes no longer know. */
+    private static SettingValues resolved(SettingValues values, NodeConfiguration node) {
+        return values.with(IdentityKeys.MSP_CONFIG_PATH, node.mspConfigPath())
                 .with(TlsKeys.ENABLED, node.tls().isPresent());
-        return derive(
-                new Choices(keys, node.keys(), Optional.empty(), Set.of()), NodeOptions.of(node), Map.of(), Set.of());
     }
 
     /**
@@ -202,12 +207,11 @@ public final class PeerOptions {
                 .with(TlsKeys.CLIENT_AUTH_REQUIRED, true)
                 .with(TlsKeys.ROOTCERT_FILE, Optional.of(layout.serverRoots()));
         SettingValues keys = choices.unlessNamed(mutual)
-                .with(TlsKeys.ENABLED, true)
                 .with(TlsKeys.CERT_FILE, Optional.of(layout.serverCertificate()))
                 .with(TlsKeys.KEY_FILE, Optional.of(layout.serverKey()));
         Set<Key<?>> overriding = Sets.filter(choices.setByName(), TlsKeys.SECTION.keys()::contains);
         Choices next = new Choices(keys, choices.keySource(), choices.launch(), choices.setByName());
-        return derive(next, node.withTls(tlsDirectory), Map.of(), overriding);
+        return derive(next, node.withTls(tlsDirectory), Map.of(TlsKeys.ENABLED.name(), true), overriding);
     }
 
     /** Disables TLS, so that anybody on the network can read and alter the peer's traffic, including private data. */
@@ -261,7 +265,7 @@ public final class PeerOptions {
         return launch;
     }
 
-    /** Returns a key's value. */
+    /** Returns a key's value. Of the Docker settings that {@link #withLaunch} has passed, only the endpoint is a key. */
     @Internal
     public <T> T get(Key<T> key) {
         return settings.get(key);

@@ -26,11 +26,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads {@code peer.deliveryclient}: how blocks are fetched from the ordering service. */
 record DeliveryReader(Settings settings) {
 
-    /** Loads the entries and their CAs. Entries that an earlier reading has loaded stay as they are. */
+    /** Loads the entries and their CAs. The files of entries that an earlier reading has loaded are not read again. */
     List<AddressOverride> overrides() {
         Object value = settings.get(DeliveryKeys.ADDRESS_OVERRIDES);
         if (value instanceof List<?> entries && entries.stream().allMatch(AddressOverride.class::isInstance)) {
-            return entries.stream().map(AddressOverride.class::cast).toList();
+            return entries.stream()
+                    .map(AddressOverride.class::cast)
+                    .map(this::afterChoiceOfTls)
+                    .toList();
         }
         try {
             List<AddressOverride> overrides = YamlTree.asList(value).stream()
@@ -44,6 +47,14 @@ record DeliveryReader(Settings settings) {
         } catch (IllegalArgumentException e) {
             return wrong(value);
         }
+    }
+
+    /** An entry without a CA file has no CAs yet if an application has set it before it enabled TLS. */
+    private AddressOverride afterChoiceOfTls(AddressOverride loaded) {
+        boolean choosesTls = settings.raw(TlsKeys.ENABLED.name()).isPresent();
+        return choosesTls && loaded.tlsRoots().isEmpty()
+                ? new AddressOverride(loaded.from(), loaded.to(), systemCas(loaded.to()))
+                : loaded;
     }
 
     private List<AddressOverride> wrong(Object value) {

@@ -252,6 +252,35 @@ class KeysByNameTest {
     }
 
     @Test
+    void anOverrideWithoutACaTrustsTheSystemsCasWhicheverCallComesFirst() {
+        Map<String, ?> keys =
+                Map.of("peer.deliveryclient.addressOverrides", List.of(Map.of("from", "a:1", "to", "b:1")));
+
+        assertThat(inBothOrders(keys, options -> options.withTls(file(0, "tls"))))
+                .flatMap(options -> new DeliverConfig(options.settings()).addressOverrides())
+                .hasSize(2)
+                .allSatisfy(override -> assertThat(override.tlsRoots()).isNotEmpty());
+    }
+
+    /** A renewal of certificates loads the same configuration again, when the machine may have another address. */
+    @Test
+    void keepsTheAddressThatWasDetectedWhenTheFileWasRead() throws Exception {
+        PeerConfiguration file = CoreYaml.read(coreYaml, Map.of());
+        PeerConfiguration detected = new PeerConfiguration(
+                file.node(),
+                file.keys().with(PeerKeys.ADDRESS_AUTO_DETECT, true),
+                file.settings().with(PeerKeys.ADDRESS_AUTO_DETECT, true),
+                file.launch(),
+                List.of(),
+                List.of());
+
+        PeerOptions options = PeerOptions.of(detected);
+
+        assertThat(options.get(MembershipKeys.ENDPOINT)).isEqualTo(file.node().address());
+        assertThat(options.launch()).isEqualTo(file.launch());
+    }
+
+    @Test
     void composesWithLaunch() {
         Map<String, ?> keys = Map.of("chaincode.installTimeout", "7s", "vm.endpoint", "unix:///absent.sock");
         LaunchSettings own = new LaunchSettings(
