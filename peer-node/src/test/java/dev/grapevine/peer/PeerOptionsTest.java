@@ -142,7 +142,7 @@ class PeerOptionsTest {
     void refusesAnEndpointThatIsNone() {
         assertThatThrownBy(() -> PeerOptions.embedded(files.resolve("msp"), new MspId("Org1MSP"), "nonsense", folder))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("peer.gossip.endpoint")
+                .hasMessageContaining("peer.address is 'nonsense'")
                 .hasMessageContaining("nonsense");
     }
 
