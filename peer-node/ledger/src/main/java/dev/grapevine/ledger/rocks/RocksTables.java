@@ -65,7 +65,8 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             // At that level, the statistics would be gathered only to be dropped.
             .setStatsDumpPeriodSec(0)
-            .setMaxLogFileSize(MIB)
+            // Each opening begins a new LOG. With a size limit, RocksDB would write the options of all tables into it,
+            // and keep that text in memory. A logger in Java would hang the JVM's exit if a background job logs then.
             .setKeepLogFileNum(2);
 
     private final List<ColumnFamilyHandle> handles = new ArrayList<>();
