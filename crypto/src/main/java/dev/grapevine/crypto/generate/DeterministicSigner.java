@@ -1,8 +1,6 @@
 package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.sign.HashFamily;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.PayloadSigner;
 import java.io.OutputStream;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -15,7 +13,7 @@ final class DeterministicSigner implements ContentSigner {
     private final ByteString.Output content = ByteString.newOutput();
 
     DeterministicSigner(GeneratedKey key) {
-        signer = SignatureProvider.bouncyCastle().signer(key.privateKey(), HashFamily.SHA2);
+        signer = key.signer();
     }
 
     @Override

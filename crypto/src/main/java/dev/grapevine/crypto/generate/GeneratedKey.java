@@ -1,9 +1,12 @@
 package dev.grapevine.crypto.generate;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.crypto.sign.BouncyCastle;
+import dev.grapevine.crypto.sign.HashFamily;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.PayloadSigner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -11,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.DERBitString;
@@ -19,22 +23,25 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x9.X962NamedCurves;
 import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
 /** An ECDSA key on P-256. */
 final class GeneratedKey {
-    private static final X9ECParameters P256 = X962NamedCurves.getByOID(SECObjectIdentifiers.secp256r1);
+    private static final X9ECParameters P256 = CustomNamedCurves.getByOID(SECObjectIdentifiers.secp256r1);
     private static final AlgorithmIdentifier ALGORITHM =
             new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, SECObjectIdentifiers.secp256r1);
     private static final int BITS = 256;
 
     private final byte[] point;
     private final PrivateKeyInfo info;
+    private final Supplier<PayloadSigner> signer =
+            Suppliers.memoize(() -> SignatureProvider.bouncyCastle().signer(privateKey(), HashFamily.SHA2))::get;
 
     private GeneratedKey(BigInteger secret) {
-        point = P256.getG().multiply(secret).getEncoded(false);
+        point = new FixedPointCombMultiplier().multiply(P256.getG(), secret).getEncoded(false);
         try {
             info = new PrivateKeyInfo(ALGORITHM, new ECPrivateKey(BITS, secret, new DERBitString(point), null));
         } catch (IOException e) {
@@ -76,11 +83,15 @@ final class GeneratedKey {
 
     PrivateKey privateKey() {
         try {
-            return KeyFactory.getInstance("EC", BouncyCastle.PROVIDER)
-                    .generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
+            return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("we have just made this key", e);
         }
+    }
+
+    /** Signs without randomness. An authority's key is decoded once for all its certificates. */
+    PayloadSigner signer() {
+        return signer.get();
     }
 
     SubjectPublicKeyInfo publicKeyInfo() {

@@ -2,14 +2,18 @@ package dev.grapevine.crypto.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -52,6 +56,33 @@ class OrganisationMaterialTest {
         for (String file : files(one)) {
             assertThat(one.resolve(file)).hasSameBinaryContentAs(two.resolve(file));
         }
+    }
+
+    @Test
+    void aSeedMakesTheKeysAndCertificatesThatItAlwaysMade() {
+        IssuedCertificate admin = generate(OrganisationSpec.peers("Org1", "org1.lab", 2), 5)
+                .admin()
+                .identity();
+
+        assertThat(Hex.of(Sha256.of(admin.pem().concat(admin.keyPem()))))
+                .isEqualTo("62c26b2682960b975a93a38410e2d8b9a1aff154b4ef84bed86143ee8e295280");
+    }
+
+    /** The generic curve allocates numbers for each step of its arithmetic, which come to 2 MB for a certificate. */
+    @Test
+    void aCertificateAllocatesLittleMemory() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        CertificateAuthority authority =
+                generate(OrganisationSpec.peers("Org1", "org1.lab", 1), 5).authority();
+        int certificates = 20;
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int number = 0; number < certificates; number++) {
+            authority.issueIdentity("user" + number, NodeRole.CLIENT);
+        }
+
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / certificates)
+                .isLessThan(500_000);
     }
 
     @Test
