@@ -17,11 +17,14 @@ final class Family {
 
     private static final Logger LOG = LoggerFactory.getLogger(Family.class);
 
+    /** A series with the text of its labels, which every scrape repeats. */
+    private record Labelled(String labels, Series meter) {}
+
     private final String name;
     private final String type;
     private final Metric<?> metric;
     private final String help;
-    private final Map<Labels, Series> series = new LinkedHashMap<>();
+    private final Map<Labels, Labelled> series = new LinkedHashMap<>();
     private boolean full;
 
     Family(String name, Metric.Kind<?> kind) {
@@ -36,8 +39,11 @@ final class Family {
             throw new IllegalArgumentException(name + " is a " + type + ", not a " + wanted.name());
         }
         Labels key = new Labels(List.of(labels));
-        Series known = series.get(key);
-        return known != null ? known : series.computeIfAbsent(bounded(key), absent -> make.apply(metric));
+        Labelled known = series.get(key);
+        if (known == null) {
+            known = series.computeIfAbsent(bounded(key), absent -> new Labelled(absent.text(), make.apply(metric)));
+        }
+        return known.meter();
     }
 
     private Labels bounded(Labels key) {
@@ -62,18 +68,18 @@ final class Family {
     synchronized void write(StringBuilder text) {
         text.append("# HELP ").append(name).append(' ').append(help).append('\n');
         text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
-        series.forEach((labels, each) -> each.write(text, name, labels.sorted()));
+        series.values().forEach(each -> each.meter().write(text, name, each.labels()));
     }
 
     /** Reports the StatsD lines of the interval since the last call. */
     void drain(String prefix, Consumer<String> lines) {
         all().forEach((labels, each) -> {
             String bucket = prefix + metric.statsdName() + labels.statsdSuffix();
-            each.drain(sample -> lines.accept(bucket + ":" + sample + "\n"));
+            each.meter().drain(sample -> lines.accept(bucket + ":" + sample + "\n"));
         });
     }
 
-    private synchronized Map<Labels, Series> all() {
+    private synchronized Map<Labels, Labelled> all() {
         return new LinkedHashMap<>(series);
     }
 }

@@ -33,14 +33,6 @@ record Labels(List<String> pairs) {
         return new Labels(merged);
     }
 
-    /** Orders the labels by name, as a Go peer writes them. Scripts search the text for whole series. */
-    Labels sorted() {
-        return new Labels(Lists.partition(pairs, 2).stream()
-                .sorted(Comparator.comparing(pair -> pair.get(0)))
-                .flatMap(List::stream)
-                .toList());
-    }
-
     /** Returns the values as Fabric appends them to a StatsD name, each after a dot. */
     String statsdSuffix() {
         return Lists.partition(pairs, 2).stream()
@@ -48,36 +40,15 @@ record Labels(List<String> pairs) {
                 .collect(Collectors.joining());
     }
 
-    Labels with(String name, String value) {
-        List<String> longer = new ArrayList<>(pairs);
-        longer.add(name);
-        longer.add(value);
-        return new Labels(longer);
-    }
-
-    /** Writes one sample line. */
-    void write(StringBuilder text, String name, double value) {
-        text.append(name);
-        if (!pairs.isEmpty()) {
-            text.append('{');
-            for (int i = 0; i < pairs.size(); i += 2) {
-                text.append(i == 0 ? "" : ",").append(pairs.get(i)).append("=\"");
-                text.append(escaped(pairs.get(i + 1))).append('"');
-            }
-            text.append('}');
-        }
-        text.append(' ').append(number(value)).append('\n');
+    /** Returns the text between the braces of a sample line. The labels are ordered by name, as a Go peer writes them, since scripts search for whole series. */
+    String text() {
+        return Lists.partition(pairs, 2).stream()
+                .sorted(Comparator.comparing(pair -> pair.get(0)))
+                .map(pair -> pair.get(0) + "=\"" + escaped(pair.get(1)) + '"')
+                .collect(Collectors.joining(","));
     }
 
     private static String escaped(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-    }
-
-    static String number(double value) {
-        if (Double.isInfinite(value)) {
-            return value > 0 ? "+Inf" : "-Inf";
-        }
-        boolean whole = value == Math.rint(value) && Math.abs(value) < 1e15;
-        return whole ? Long.toString((long) value) : Double.toString(value);
     }
 }

@@ -13,14 +13,33 @@ import org.jspecify.annotations.Nullable;
 
 /** One meter: a name with one set of label values. */
 interface Series {
-    /** Writes its lines. */
-    void write(StringBuilder text, String name, Labels labels);
+    /** Writes its lines, with the labels as {@link Labels#text} has them. */
+    void write(StringBuilder text, String name, String labels);
 
     /** Reports the interval since the last call in StatsD's notation, without the name. Only one thread may call this. */
     void drain(Consumer<String> samples);
 
     private static String sample(double value, String kind) {
         return String.format(Locale.ROOT, "%f|%s", value, kind);
+    }
+
+    private static void writeLine(StringBuilder text, String name, String labels, double value) {
+        text.append(name);
+        if (!labels.isEmpty()) {
+            text.append('{').append(labels).append('}');
+        }
+        writeNumber(text.append(' '), value);
+        text.append('\n');
+    }
+
+    private static void writeNumber(StringBuilder text, double value) {
+        if (Double.isInfinite(value)) {
+            text.append(value > 0 ? "+Inf" : "-Inf");
+        } else if (value == Math.rint(value) && Math.abs(value) < 1e15) {
+            text.append((long) value);
+        } else {
+            text.append(value);
+        }
     }
 
     /** Something that only grows. */
@@ -34,8 +53,8 @@ interface Series {
         }
 
         @Override
-        public void write(StringBuilder text, String name, Labels labels) {
-            labels.write(text, name, value.doubleValue());
+        public void write(StringBuilder text, String name, String labels) {
+            writeLine(text, name, labels, value.doubleValue());
         }
 
         @Override
@@ -70,8 +89,8 @@ interface Series {
         }
 
         @Override
-        public void write(StringBuilder text, String name, Labels labels) {
-            labels.write(text, name, current());
+        public void write(StringBuilder text, String name, String labels) {
+            writeLine(text, name, labels, current());
         }
 
         @Override
@@ -123,15 +142,17 @@ interface Series {
         }
 
         @Override
-        public void write(StringBuilder text, String name, Labels labels) {
+        public void write(StringBuilder text, String name, String labels) {
             long count = 0;
             for (int bucket = 0; bucket < buckets.length; bucket++) {
                 count += buckets[bucket].sum();
-                labels.with("le", Labels.number(bounds[bucket])).write(text, name + "_bucket", (double) count);
+                text.append(name).append("_bucket{").append(labels).append(labels.isEmpty() ? "" : ",");
+                writeNumber(text.append("le=\""), bounds[bucket]);
+                text.append("\"} ").append(count).append('\n');
             }
-            labels.write(text, name + "_sum", sum.sum());
+            writeLine(text, name + "_sum", labels, sum.sum());
             // From the buckets, so that the count and the last bucket agree whatever is observed meanwhile.
-            labels.write(text, name + "_count", (double) count);
+            writeLine(text, name + "_count", labels, (double) count);
         }
     }
 }

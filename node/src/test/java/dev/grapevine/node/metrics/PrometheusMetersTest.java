@@ -3,6 +3,8 @@ package dev.grapevine.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -51,6 +53,23 @@ class PrometheusMetersTest {
         assertThat(meters.scrape())
                 .contains("ledger_statedb_commit_time_bucket{channel=\"b\",type=\"a\",le=\"0.015\"} 1\n")
                 .doesNotContain("le=\"0.025\"");
+    }
+
+    /** The text is copied while it grows and once at the end, which takes up to five bytes for each character. */
+    @Test
+    void aScrapeAllocatesLittleBesidesItsText() {
+        IntStream.range(0, 500)
+                .forEach(each ->
+                        meters.gauge("held", "kind", "a", "channel", "c" + each).set(each));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        int length = meters.scrape().length();
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        String text = meters.scrape();
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertThat(text).hasSize(length);
+        assertThat(allocated).isLessThan(6L * length);
     }
 
     @Test
