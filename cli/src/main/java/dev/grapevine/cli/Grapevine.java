@@ -11,10 +11,13 @@ import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.node.operations.BuildName;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -149,7 +152,21 @@ public final class Grapevine implements Commands {
                 .filter(part -> words.indexOf(name(part)) == 1)
                 .findFirst()
                 .map(part -> outline(type).addSubcommand(parser(part)))
+                .or(() -> calledMethod(type, words)
+                        .map(method -> outline(type, CommandSpec.wrapWithoutInspection(type))
+                                .addSubcommand(new CommandLine(method))))
                 .orElseGet(() -> parser(type));
+    }
+
+    /** A subcommand that is a method can be read alone, unless picocli must fill fields of its class. */
+    private static Optional<Method> calledMethod(Class<?> type, List<String> words) {
+        if (!Stream.of(type.getDeclaredFields()).allMatch(field -> Modifier.isStatic(field.getModifiers()))) {
+            return Optional.empty();
+        }
+        return CommandLine.getCommandMethods(type, null).stream()
+                .filter(method ->
+                        words.indexOf(method.getAnnotation(Command.class).name()) == 1)
+                .findFirst();
     }
 
     /** Returns the parser of a command and its subcommands, with the laboratory's commands in place of their placeholders if it is loaded. */
@@ -184,8 +201,12 @@ public final class Grapevine implements Commands {
     }
 
     private static CommandLine outline(Class<?> type) {
+        return outline(type, CommandSpec.create());
+    }
+
+    private static CommandLine outline(Class<?> type, CommandSpec outline) {
         Command declared = type.getAnnotation(Command.class);
-        CommandSpec outline = CommandSpec.create().name(declared.name());
+        outline.name(declared.name());
         outline.usageMessage().header(declared.header()).description(declared.description());
         return new CommandLine(outline);
     }

@@ -7,10 +7,12 @@ import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.proto.Capability;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class CommandTest {
     @Test
@@ -44,6 +46,29 @@ class CommandTest {
     @CsvSource({"chaincode query owner", "chaincode query -c trade -n claims owner"})
     void aCallWithoutVariablesNamesTheirFile(String words) {
         assertThat(CommandRun.of(words.split(" ", -1)).err()).contains(". .grapevine/org1.env");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"channel, info", "channel, list", "chaincode, query", "crypto, generate"})
+    void onlyTheCalledSubcommandIsRead(String group, String called) {
+        CommandLine command = Grapevine.commandLineFor(List.of(group, called));
+
+        assertThat(command.getSubcommands().get(group).getSubcommands()).containsOnlyKeys(called);
+    }
+
+    @Test
+    void aSubcommandThatIsReadAloneHasItsUsualHelp() {
+        CommandRun.commandLine()
+                .getSubcommands()
+                .forEach((group, whole) -> whole.getSubcommands().forEach((called, part) -> {
+                    CommandLine alone = Grapevine.commandLineFor(List.of(group, called))
+                            .getSubcommands()
+                            .get(group)
+                            .getSubcommands()
+                            .get(called);
+
+                    assertThat(alone.getUsageMessage()).isEqualTo(part.getUsageMessage());
+                }));
     }
 
     @Test
