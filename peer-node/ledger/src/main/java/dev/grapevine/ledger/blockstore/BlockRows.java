@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.blockstore;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.large.HeapNeed;
@@ -25,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -77,6 +75,7 @@ final class BlockRows {
             return;
         }
         newest = null;
+        // The header is part of the note's format, although only earlier versions read it.
         byte[] header = stored.getHeader().toByteArray();
         batch.put(
                 open.of(Table.NOTES),
@@ -115,17 +114,6 @@ final class BlockRows {
         return database.get(Table.NOTES, noteKey(number))
                 .map(note -> ByteBuffer.wrap(note).getInt())
                 .orElse(0);
-    }
-
-    /** The header of a large block. A note outlasts a pruning, so the caller must know that the block exists. */
-    Optional<BlockHeader> largeHeader(long number) {
-        return database.get(Table.NOTES, noteKey(number)).map(note -> {
-            try {
-                return BlockHeader.parseFrom(ByteString.copyFrom(note).substring(Integer.BYTES));
-            } catch (InvalidProtocolBufferException e) {
-                throw database.damaged("the note of block " + number + " does not parse", e);
-            }
-        });
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.large.LargeArrays;
-import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.NoStateException;
@@ -11,8 +10,6 @@ import dev.grapevine.ledger.rocks.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.BlockHeader;
 
 /**
  * A chain for readers: the durable blocks, in the form in which they are served. Every method reads from disk and blocks
@@ -29,40 +26,35 @@ public final class Chain {
     private static final int TAIL_BYTES = 1 << 20;
 
     private final BlockStore store;
-    private volatile Tip tip;
+    private volatile ChainInfo tip;
 
     public Chain(BlockStore store) {
         this.store = store;
         this.tip = recover(store);
     }
 
-    private static Tip recover(BlockStore store) {
+    private static ChainInfo recover(BlockStore store) {
         Optional<Long> last = store.last();
         if (last.isEmpty()) {
-            return store.base().tip();
+            return store.base();
         }
         long height = last.get() + 1;
         ByteString stored = store.block(last.get()).orElseThrow();
         int tail = Math.min(TAIL, 1 + TAIL_BYTES / Math.max(1, stored.size()));
         new ChainAudit(store).run(Math.max(store.base().height(), height - tail), height);
-        Block block = store.parse(last.get(), stored);
-        return new Tip(height, BlockHash.ofHeader(block.getHeader()));
+        return ChainInfo.after(store.parse(last.get(), stored).getHeader());
     }
 
     /** Reads again how far the chain goes, after its store was opened anew. */
     public void recover() {
-        Tip found = recover(store);
+        ChainInfo found = recover(store);
         if (found.height() < tip.height()) {
             throw store.damaged("its last " + (tip.height() - found.height()) + " blocks are lost", null);
         }
         tip = found;
     }
 
-    public Tip tip() {
-        return tip;
-    }
-
-    public void advance(Tip durable) {
+    public void advance(ChainInfo durable) {
         tip = durable;
     }
 
@@ -76,25 +68,9 @@ public final class Chain {
         return store.base().height();
     }
 
-    /** Height and the last two header hashes. */
+    /** Height and the last two header hashes. No block is read. */
     public ChainInfo info() {
-        Tip now = tip;
-        ChainInfo base = store.base();
-        // The block is missing only if the chain has grown and was pruned meanwhile.
-        return now.height() == base.height()
-                ? base
-                : header(now.height() - 1)
-                        .map(header -> new ChainInfo(now.height(), now.hash(), header.getPreviousHash()))
-                        .orElseGet(() -> {
-                            requirePruned(now.height() - 1);
-                            return info();
-                        });
-    }
-
-    private Optional<BlockHeader> header(long number) {
-        return store.rows()
-                .largeHeader(number)
-                .or(() -> block(number).map(block -> store.parse(number, block).getHeader()));
+        return tip;
     }
 
     private void requirePruned(long missing) {

@@ -15,7 +15,7 @@ public final class ChainAudit {
     private final BlockStore store;
     private long transactions;
     private long bytes;
-    private Tip next = ChainInfo.NONE.tip();
+    private ChainInfo next = ChainInfo.NONE;
 
     public ChainAudit(BlockStore store) {
         this.store = store;
@@ -52,14 +52,14 @@ public final class ChainAudit {
      */
     public Optional<Block> check(long number) {
         Optional<ByteString> previous =
-                number == next.height() ? Optional.of(next.hash()) : store.headerHash(number - 1);
+                number == next.height() ? Optional.of(next.currentHash()) : store.headerHash(number - 1);
         Optional<Block> block = store.block(number).map(stored -> store.parse(number, stored));
         if (previous.isEmpty() || block.isEmpty()) {
             long missing = block.isEmpty() ? number : number - 1;
             require(missing < store.base().height(), "block " + missing + " is missing");
             return Optional.empty();
         }
-        next = new Tip(number + 1, check(block.get(), number, previous.get()));
+        next = new ChainInfo(number + 1, check(block.get(), number, previous.get()), previous.get());
         return block;
     }
 

@@ -2,7 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.ExaminedBlock;
-import dev.grapevine.ledger.blockstore.Tip;
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.state.Ledger;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,7 +24,7 @@ record Append(
         return block.bytes().size();
     }
 
-    Tip tip() {
-        return new Tip(block.number() + 1, block.headerHash());
+    ChainInfo tip() {
+        return new ChainInfo(block.number() + 1, block.headerHash(), block.previousHash());
     }
 }

@@ -10,7 +10,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.blockstore.Chain;
-import dev.grapevine.ledger.blockstore.Tip;
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.proto.Meters;
@@ -68,7 +68,7 @@ final class Committer implements AutoCloseable {
     private final Meters.Counter syncs;
     private final Meters.Counter bytes;
     private final CommitTimes times;
-    private Tip written;
+    private ChainInfo written;
     /** Blocks below this were on the disk after its last error: they are given again, for nobody could say so. */
     private long recovered;
 
@@ -110,7 +110,7 @@ final class Committer implements AutoCloseable {
         this.sync = sync;
         this.loop = loop;
         this.report = report;
-        this.written = chain.tip();
+        this.written = chain.info();
         this.syncs = LEDGER_WAL_SYNCS.in(meters, channel);
         this.bytes = LEDGER_APPENDED_BYTES.in(meters, channel);
         this.times = new CommitTimes(channel, meters);
@@ -291,7 +291,7 @@ final class Committer implements AutoCloseable {
                 database.reopen();
                 chain.recover();
             });
-            written = chain.tip();
+            written = chain.info();
             recovered = written.height();
             interruption = failure;
             failure = null;
@@ -325,7 +325,7 @@ final class Committer implements AutoCloseable {
         if (block.number() != written.height()) {
             throw new IllegalArgumentException("the next block is " + written.height() + ", not " + block);
         }
-        if (!block.previousHash().equals(written.hash())) {
+        if (!block.previousHash().equals(written.currentHash())) {
             throw new IllegalArgumentException(
                     block + " does not follow the block before it: its previous hash differs");
         }
@@ -336,7 +336,7 @@ final class Committer implements AutoCloseable {
         });
         times.written(block.number(), append.arrival());
         bytes.add(block.bytes().size());
-        written = new Tip(block.number() + 1, block.headerHash());
+        written = append.tip();
     }
 
     private boolean syncAll() {

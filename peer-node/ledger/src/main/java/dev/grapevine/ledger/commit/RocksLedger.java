@@ -15,7 +15,7 @@ import dev.grapevine.ledger.audit.LedgerAudit;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
-import dev.grapevine.ledger.blockstore.Tip;
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.NoStateException;
@@ -79,7 +79,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final List<Consumer<ValidatedBlock>> validationListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile Tip tip;
+    private volatile ChainInfo tip;
     private volatile Optional<TrustedBlocks> trusted;
 
     private RocksLedger(
@@ -97,7 +97,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.loop = loop;
         this.readers = readers;
         this.chain = new Chain(store);
-        this.tip = chain.tip();
+        this.tip = chain.info();
         this.trusted = chain.trusted();
         this.heightGauge = LEDGER_BLOCKCHAIN_HEIGHT.in(meters, channel.name());
         this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
@@ -175,7 +175,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
 
     @Override
     public ByteString lastHash() {
-        return tip.hash();
+        return tip.currentHash();
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         });
     }
 
-    private void grow(Tip durable) {
+    private void grow(ChainInfo durable) {
         tip = durable;
         heightGauge.set((double) durable.height());
         changeListeners.forEach(Runnable::run);

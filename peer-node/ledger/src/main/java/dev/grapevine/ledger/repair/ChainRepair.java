@@ -58,7 +58,7 @@ final class ChainRepair {
         this.supply = supply;
         this.archive = archive;
         Chain beginning = new Chain(store);
-        this.lastHash = beginning.tip().hash();
+        this.lastHash = beginning.info().currentHash();
         if (beginning.height() > 0) {
             List<ByteString> own = salvage.hashes(beginning.height() - 1);
             if (!own.isEmpty() && !own.contains(lastHash)) {

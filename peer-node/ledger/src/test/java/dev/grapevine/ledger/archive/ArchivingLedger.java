@@ -108,7 +108,7 @@ final class ArchivingLedger implements AutoCloseable {
     /** Appends a block for each text, and waits until they are durable. */
     void store(List<String> texts) {
         long number = ledger.chain().height();
-        ByteString previous = ledger.chain().tip().hash();
+        ByteString previous = ledger.chain().info().currentHash();
         CompletableFuture<Optional<Throwable>> last = CompletableFuture.completedFuture(Optional.empty());
         for (String text : texts) {
             VerifiedBlock plain =

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.blockstore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.ChannelId;
@@ -48,12 +50,16 @@ class BlockRowsTest {
             byte[] row = store.rows().read(0).orElseThrow();
             assertThat(store.rows().read(0).orElseThrow() == row).isTrue();
             assertThat(store.rows().largeSize(0)).isEqualTo(row.length);
-            assertThat(store.rows().largeHeader(0)).contains(block.getHeader());
+            assertThat(store.<List<byte[]>>use(
+                            open -> TableRows.keys(open, Table.NOTES, "large-block/".getBytes(UTF_8))))
+                    .singleElement()
+                    .satisfies(key -> assertThat(store.get(Table.NOTES, key).orElseThrow())
+                            .endsWith(block.getHeader().toByteArray()));
             assertThat(store.load(0).equals(StoredBlock.of(block))).isTrue();
 
             store.truncate(0);
             assertThat(store.block(0).isPresent()).isFalse();
-            assertThat(store.rows().largeHeader(0)).isEmpty();
+            assertThat(store.rows().largeSize(0)).isZero();
         }
     }
 

@@ -221,7 +221,7 @@ class CommitterTest {
                             .get())
                     .isTrue();
 
-            assertThat(ledger.chain().tip().hash()).isEqualTo(block.headerHash());
+            assertThat(ledger.chain().info().currentHash()).isEqualTo(block.headerHash());
             assertThat(ledger.settledHeight()).isEqualTo(2);
         }
     }

@@ -6,8 +6,8 @@ import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.ValidationRun;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.GoResults;
-import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.commit.ChannelStores;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.form.UndecidableException;
@@ -44,13 +44,13 @@ public final class ShadowLedger implements AutoCloseable {
     private final ValidationRun run;
     private final BlockComparison comparison;
     private final Tally.Builder tally;
-    private Tip added;
-    private Tip decided;
+    private ChainInfo added;
+    private ChainInfo decided;
 
     private ShadowLedger(ChannelId channel, BlockStore store, ValidationSettings settings, Differences differences) {
         this.store = store;
         this.chain = new Chain(store);
-        this.added = chain.tip();
+        this.added = chain.info();
         this.decided = added;
         this.tally = tallyOf(store).toBuilder();
         this.stores = ChannelStores.open(channel, store, settings, Meters.NONE, Instant::now);
@@ -98,7 +98,7 @@ public final class ShadowLedger implements AutoCloseable {
      */
     public void add(Block block) throws BrokenChainException {
         BlockHeader header = block.getHeader();
-        if (header.getNumber() != added.height() || !header.getPreviousHash().equals(added.hash())) {
+        if (header.getNumber() != added.height() || !header.getPreviousHash().equals(added.currentHash())) {
             throw new BrokenChainException(
                     "the Go peer's block " + added.height() + " does not continue the shadow's chain; either"
                             + " the block is damaged, or the shadow has followed another network with a channel of this name");
@@ -114,7 +114,7 @@ public final class ShadowLedger implements AutoCloseable {
             decideNext();
         }
         run.add(block);
-        added = new Tip(added.height() + 1, BlockHash.ofHeader(header));
+        added = ChainInfo.after(header);
     }
 
     /** Compares the blocks that were added, and makes them durable. It fails as {@link #add} does. */
@@ -128,7 +128,7 @@ public final class ShadowLedger implements AutoCloseable {
     private void decideNext() {
         try {
             BlockHeader header = run.decide(comparison::decide).block().getHeader();
-            decided = new Tip(header.getNumber() + 1, BlockHash.ofHeader(header));
+            decided = ChainInfo.after(header);
         } catch (UndecidableException e) {
             sync();
             throw e;

@@ -1,0 +1,89 @@
+package dev.grapevine.ledger.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.proto.ChannelId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockData;
+import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Header;
+import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Counts the blocks that a chain reads from its files. */
+class ChainReadsTest {
+    private final Random random = new Random(1);
+    private final List<Block> blocks = new ArrayList<>();
+    private BlockStore store;
+    private Chain chain;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"));
+        for (int bytes : List.of(100, 50_000, 200_000)) {
+            append(bytes);
+        }
+        store.run(RocksTables::flush);
+        store.rows().forget();
+        chain = new Chain(store);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    /** Adds a block with two transactions, whose IDs are the block's number followed by "a" and "b". */
+    private void append(int bytes) {
+        int number = blocks.size();
+        Block.Builder block = Block.newBuilder()
+                .setData(BlockData.newBuilder()
+                        .addData(transaction(number + "a", bytes))
+                        .addData(transaction(number + "b", bytes)));
+        block.setHeader(BlockHeader.newBuilder()
+                .setNumber(number)
+                .setPreviousHash(number == 0 ? ByteString.EMPTY : hash(number - 1))
+                .setDataHash(BlockHash.ofData(block.build())));
+        blocks.add(StoredBlock.of(block.build()));
+        store.write(block.build());
+    }
+
+    private ByteString transaction(String id, int bytes) {
+        byte[] data = new byte[bytes];
+        random.nextBytes(data);
+        ChannelHeader header = ChannelHeader.newBuilder()
+                .setType(HeaderType.ENDORSER_TRANSACTION_VALUE)
+                .setTxId(id)
+                .build();
+        Payload payload = Payload.newBuilder()
+                .setHeader(Header.newBuilder().setChannelHeader(header.toByteString()))
+                .setData(ByteString.copyFrom(data))
+                .build();
+        return Envelope.newBuilder().setPayload(payload.toByteString()).build().toByteString();
+    }
+
+    private ByteString hash(int number) {
+        return BlockHash.ofHeader(blocks.get(number).getHeader());
+    }
+
+    @Test
+    void theHeightAndTheHashesNeedNoBlock() {
+        long reads =
+                BlockReads.during(store, () -> assertThat(chain.info()).isEqualTo(new ChainInfo(3, hash(2), hash(1))));
+
+        assertThat(reads).isZero();
+    }
+}
