@@ -11,13 +11,13 @@ import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LargeRows;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +26,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.hyperledger.fabric.protos.common.Block;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -33,7 +34,7 @@ import org.rocksdb.WriteBatch;
  *
  * <p>A large block is not compressed. It has a note with its size and header, so that it is charged to
  * {@link LargeArrays} before it is read. All readers of a large block share one copy. Earlier versions wrote no notes, so a client's read
- * asks RocksDB for the size of a block that has none.
+ * looks at the size of a row that has none before it copies the row to the heap.
  *
  * <p>The library lz4-java falls back to its Java code where its native code cannot be loaded. The peer compresses blocks itself, because
  * RocksDB's blob compression would not shrink the WAL and the memtables. A block of 4 MiB or more stays uncompressed, so it is on the heap only
@@ -41,9 +42,6 @@ import org.rocksdb.WriteBatch;
  */
 final class BlockRows {
     private static final byte[] NOTE = "large-block/".getBytes(StandardCharsets.UTF_8);
-
-    /** A block up to this size needs no second read. */
-    private static final int FIRST_READ_BYTES = 32 << 10;
 
     private final ChannelDatabase database;
     private final Lock reading = new ReentrantLock();
@@ -53,6 +51,17 @@ final class BlockRows {
     private volatile @Nullable Written newest;
 
     private record Written(long number, WeakReference<byte[]> block) {}
+
+    /** The size of a row, and its bytes unless it is large. */
+    private static final class Found {
+        final int size;
+        final byte @Nullable [] small;
+
+        Found(RocksIterator row) {
+            size = row.value(new byte[1]);
+            small = size < LargeArrays.LARGE ? row.value() : null;
+        }
+    }
 
     /** Decides which account is charged for a large block, and whether it may be overdrawn. */
     enum Reader {
@@ -128,15 +137,14 @@ final class BlockRows {
         if (inMemory != null) {
             return Optional.of(inMemory);
         }
-        int size = largeSize(number);
-        if (size == 0) {
-            byte[] start = new byte[FIRST_READ_BYTES];
-            size = database.use(open -> open.db().get(open.of(Table.BLOCKS), Keys.number(number), start));
-            if (size <= start.length) {
-                return size < 0 ? Optional.empty() : Optional.of(expand(number, Arrays.copyOf(start, size)));
-            }
+        int noted = largeSize(number);
+        if (noted > 0) {
+            return read(number, noted, Reader.CLIENT);
         }
-        return read(number, size, Reader.CLIENT);
+        return database.use(open -> TableRows.at(open, null, Table.BLOCKS, Keys.number(number), Found::new))
+                .flatMap(row -> row.small == null
+                        ? readLarge(number, row.size, Reader.CLIENT)
+                        : Optional.of(expand(number, row.small)));
     }
 
     private Optional<byte[]> read(long number, int size, Reader reader) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -89,6 +90,18 @@ public final class TableRows {
             rows.status();
             return false;
         }
+    }
+
+    /**
+     * Returns what a reader makes of the row with this key, in a table whose keys have one length. The reader may ask for the size of the value
+     * before it copies it. Two lookups would instead load a value in a blob file twice, since those are not cached.
+     */
+    public static <T> Optional<T> at(
+            RocksTables open, @Nullable ReadOptions options, Table table, byte[] key, Function<RocksIterator, T> reader)
+            throws RocksDBException {
+        List<T> found = new ArrayList<>(1);
+        walk(open, options, table, key, key, row -> found.add(reader.apply(row)));
+        return found.stream().findFirst();
     }
 
     /** A key and its value. */

@@ -8,8 +8,10 @@ import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.SizedRows;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
@@ -151,7 +153,12 @@ final class KeyHistory implements Iterator<KeyModification> {
         List<ByteString> transactions = block == lastBlock ? lastTransactions.get() : null;
         if (transactions == null) {
             // The snapshot that shows the empty row also shows its block, even if that has been pruned since.
-            byte[] row = snapshot.get(Table.BLOCKS, Keys.number(block))
+            byte[] row = snapshot.read((open, options) -> TableRows.at(
+                            open,
+                            options,
+                            Table.BLOCKS,
+                            Keys.number(block),
+                            new SizedRows(snapshot.turns()::admit)::value))
                     .orElseThrow(() -> chain.damaged("block " + block + " is missing", null));
             try {
                 snapshot.turns().admit(CompressedBytes.expandedSize(ByteBuffer.wrap(row)));

@@ -96,7 +96,6 @@ class BlockRowsTest {
 
     @Test
     void compressedRowsAndThoseOfAnEarlierVersionAreReadAlike() {
-        // The second block's row is too long for the first attempt to read it.
         List<Block> blocks = List.of(repeating(0, 1000), repeating(1, 40_000), repeating(2, 1000));
         try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {
             blocks.forEach(store::write);
@@ -113,6 +112,18 @@ class BlockRowsTest {
             assertThat(store.storedSize(0)).isBetween(1000, 1200);
             assertThat(store.storedSize(1)).isBetween(40_000, 42_000);
             assertThat(store.storedSize(2)).isEqualTo(plain.length);
+        }
+    }
+
+    @Test
+    void aMissingRowIsNotTakenForTheNextOne() {
+        try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {
+            byte[] row = repeating(256, 1000).toByteArray();
+            store.write((open, batch) -> batch.put(open.of(Table.BLOCKS), Keys.number(256), row));
+
+            assertThat(store.rows().read(254)).isEmpty();
+            assertThat(store.rows().read(255)).isEmpty();
+            assertThat(store.rows().read(256)).contains(row);
         }
     }
 

@@ -86,4 +86,16 @@ class ChainReadsTest {
 
         assertThat(reads).isZero();
     }
+
+    @Test
+    void aBlockOfAnySizeIsReadOnce() {
+        for (Block block : blocks) {
+            long number = block.getHeader().getNumber();
+
+            long reads = BlockReads.during(
+                    store, () -> assertThat(chain.block(number)).contains(block.toByteString()));
+
+            assertThat(reads).as("reads of block %d", number).isOne();
+        }
+    }
 }

@@ -6,19 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.blockstore.BlockReads;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.StateDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
@@ -84,6 +88,18 @@ class KeyHistoryTest {
         removeBlock(block);
 
         assertThatThrownBy(this::history).isInstanceOf(LedgerException.class).hasMessageContaining("is missing");
+    }
+
+    @Test
+    void theBlockOfALargeValueIsReadOnce() {
+        byte[] noise = new byte[10_000];
+        new Random(1).nextBytes(noise);
+        channel.commit(write(Base64.getEncoder().encodeToString(noise)));
+        blocks.run(RocksTables::flush);
+
+        long reads = BlockReads.during(blocks, () -> assertThat(history()).hasSize(1));
+
+        assertThat(reads).isOne();
     }
 
     @Test
