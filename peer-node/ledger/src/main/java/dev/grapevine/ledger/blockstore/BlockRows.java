@@ -48,9 +48,12 @@ final class BlockRows {
     private final Map<Long, WeakReference<byte[]>> shared = new ConcurrentHashMap<>();
 
     /** Every client that follows the chain reads a block just after its commit, and usually before the next garbage collection. */
-    private volatile @Nullable Written newest;
+    private volatile @Nullable Held newest;
 
-    private record Written(long number, WeakReference<byte[]> block) {}
+    /** A client that looks up one transaction of a block usually looks up the others, too. */
+    private volatile @Nullable Held lookedUp;
+
+    private record Held(long number, WeakReference<byte[]> block) {}
 
     /** The size of a row, and its bytes unless it is large. */
     private static final class Found {
@@ -80,7 +83,7 @@ final class BlockRows {
         if (size < LargeArrays.LARGE) {
             byte[] block = stored.toByteArray();
             batch.put(open.of(Table.BLOCKS), Keys.number(number), CompressedBytes.compressIfSmaller(block));
-            newest = new Written(number, new WeakReference<>(block));
+            newest = new Held(number, new WeakReference<>(block));
             return;
         }
         newest = null;
@@ -132,10 +135,9 @@ final class BlockRows {
      * @throws ReadRefusedException if the heap is too small for it
      */
     Optional<byte[]> read(long number) {
-        Written last = newest;
-        byte[] inMemory = last != null && last.number() == number ? last.block().get() : null;
-        if (inMemory != null) {
-            return Optional.of(inMemory);
+        Optional<byte[]> inMemory = inMemory(newest, number);
+        if (inMemory.isPresent()) {
+            return inMemory;
         }
         int noted = largeSize(number);
         if (noted > 0) {
@@ -145,6 +147,19 @@ final class BlockRows {
                 .flatMap(row -> row.small == null
                         ? readLarge(number, row.size, Reader.CLIENT)
                         : Optional.of(expand(number, row.small)));
+    }
+
+    /** As {@link #read(long)}, for a client that wants a single transaction. The caller must know that the block is not pruned. */
+    Optional<byte[]> readForLookup(long number) {
+        Optional<byte[]> block = inMemory(lookedUp, number).or(() -> read(number));
+        block.ifPresent(bytes -> lookedUp = new Held(number, new WeakReference<>(bytes)));
+        return block;
+    }
+
+    private static Optional<byte[]> inMemory(@Nullable Held held, long number) {
+        return held != null && held.number() == number
+                ? Optional.ofNullable(held.block().get())
+                : Optional.empty();
     }
 
     private Optional<byte[]> read(long number, int size, Reader reader) {
@@ -228,6 +243,7 @@ final class BlockRows {
     /** Forgets the shared copies, after rows were removed. */
     void forget() {
         shared.clear();
+        lookedUp = null;
         newest = null;
     }
 }

@@ -92,18 +92,17 @@ public final class Chain {
     /** The (first) transaction of this id. */
     public Optional<StoredTransaction> transaction(String transactionId) {
         return position(transactionId).flatMap(position -> {
-            Optional<byte[]> row = store.rows().read(position.block());
-            if (row.isEmpty()) {
+            Optional<ByteString> found = envelope(position);
+            if (found.isEmpty()) {
                 requirePruned(position.block());
             }
-            return row.map(block -> store.transactions(position.block(), block).get(position.index()))
-                    .map(envelope -> new StoredTransaction(
-                            envelope.size() < LargeArrays.LARGE
-                                    ? ByteString.copyFrom(envelope.asReadOnlyByteBuffer())
-                                    : envelope,
-                            position.block(),
-                            position.index(),
-                            code(position)));
+            return found.map(envelope -> new StoredTransaction(
+                    envelope.size() < LargeArrays.LARGE
+                            ? ByteString.copyFrom(envelope.asReadOnlyByteBuffer())
+                            : envelope,
+                    position.block(),
+                    position.index(),
+                    code(position)));
         });
     }
 
@@ -124,9 +123,16 @@ public final class Chain {
 
     /** The ID of the transaction at a position; empty if its block is not here. */
     public Optional<ByteString> transactionId(TransactionPosition position) {
-        return (isHere(position.block()) ? store.rows().read(position.block()) : Optional.<byte[]>empty())
-                .map(row -> TransactionParser.id(
-                        store.transactions(position.block(), row).get(position.index())));
+        return envelope(position).map(TransactionParser::id);
+    }
+
+    private Optional<ByteString> envelope(TransactionPosition position) {
+        long number = position.block();
+        return isHere(number)
+                ? store.rows()
+                        .readForLookup(number)
+                        .map(row -> store.transactions(number, row).get(position.index()))
+                : Optional.empty();
     }
 
     public ReasonRows reasons() {

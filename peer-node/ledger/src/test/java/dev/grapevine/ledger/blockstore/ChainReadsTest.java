@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
@@ -85,6 +87,41 @@ class ChainReadsTest {
                 BlockReads.during(store, () -> assertThat(chain.info()).isEqualTo(new ChainInfo(3, hash(2), hash(1))));
 
         assertThat(reads).isZero();
+    }
+
+    @Test
+    void theTransactionsOfABlockShareOneRead() {
+        // This reference keeps the garbage collector from taking the block.
+        byte[] row = store.rows().readForLookup(2).orElseThrow();
+        assertThat(chain.block(1)).isPresent();
+
+        long reads = BlockReads.during(store, () -> {
+            assertThat(envelope("2a")).isEqualTo(blocks.get(2).getData().getData(0));
+            assertThat(envelope("2b")).isEqualTo(blocks.get(2).getData().getData(1));
+        });
+
+        assertThat(reads).isZero();
+        assertThat(envelope("1b")).isEqualTo(blocks.get(1).getData().getData(1));
+        assertThat(row).isEqualTo(blocks.get(2).toByteArray());
+    }
+
+    @Test
+    void aTransactionOfARemovedBlockIsNotServedFromMemory() {
+        byte[] pruned = store.rows().readForLookup(0).orElseThrow();
+        store.prune(LastBlock.of(blocks.get(0).getHeader()), Optional.empty(), (open, batch) -> {});
+        assertThat(chain.transaction("0a")).isEmpty();
+
+        byte[] truncated = store.rows().readForLookup(2).orElseThrow();
+        store.truncate(2);
+        assertThat(store.rows().readForLookup(2)).isEmpty();
+
+        // These come last, so that the copies are still in memory during the reads above.
+        assertThat(pruned).isEqualTo(blocks.get(0).toByteArray());
+        assertThat(truncated).isEqualTo(blocks.get(2).toByteArray());
+    }
+
+    private ByteString envelope(String id) {
+        return chain.transaction(id).orElseThrow().envelope();
     }
 
     @Test
