@@ -114,7 +114,7 @@ public final class ServedChannel implements EndorsingChannel {
 
     private static Block parse(ByteString bytes) {
         try {
-            return StoredBlock.parse(bytes);
+            return StoredBlock.slice(bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a stored block does not parse", e);
         }

@@ -26,11 +26,15 @@ public final class StoredBlock {
         return BareBlock.of(received, TxValidationCode.NOT_VALIDATED);
     }
 
-    /** Parses a block as it is stored or served. The transactions of a large block share its memory. */
+    /**
+     * Parses a block as it is stored or served. A caller may keep parts of it: the transactions are copies, unless the block is large.
+     */
     public static Block parse(ByteString stored) throws InvalidProtocolBufferException {
-        if (stored.size() < LargeArrays.LARGE) {
-            return Block.parseFrom(stored);
-        }
+        return stored.size() < LargeArrays.LARGE ? Block.parseFrom(stored) : slice(stored);
+    }
+
+    /** Parses a block without copying its transactions. Each of them keeps the whole block in memory. */
+    public static Block slice(ByteString stored) throws InvalidProtocolBufferException {
         // A served block consists of several arrays, and Java's parser would copy every field out of those.
         Block.Builder block = Block.newBuilder().setData(BlockData.newBuilder().addAllData(transactions(stored)));
         for (ByteString header : values(stored, Block.HEADER_FIELD_NUMBER)) {

@@ -3,12 +3,14 @@ package dev.grapevine.ledger.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -118,6 +120,21 @@ class ChainReadsTest {
         // These come last, so that the copies are still in memory during the reads above.
         assertThat(pruned).isEqualTo(blocks.get(0).toByteArray());
         assertThat(truncated).isEqualTo(blocks.get(2).toByteArray());
+    }
+
+    @Test
+    void aSlicedBlockSharesItsMemoryAndAParsedOneDoesNot() throws Exception {
+        byte[] row = blocks.get(1).toByteArray();
+        ByteString served = new ValidationResult(ByteString.copyFrom(new byte[2]), hash(0))
+                .in(UnsafeByteOperations.unsafeWrap(row));
+        Block parsed = StoredBlock.parse(served);
+        Block sliced = StoredBlock.slice(served);
+        assertThat(sliced.toByteString()).isEqualTo(served);
+
+        Arrays.fill(row, (byte) 0);
+
+        assertThat(sliced.getData().getData(1).toByteArray()).containsOnly(0);
+        assertThat(parsed.getData()).isEqualTo(blocks.get(1).getData());
     }
 
     private ByteString envelope(String id) {
