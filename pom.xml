@@ -56,25 +56,25 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
     <accp.version>2.5.0</accp.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <fabric-gateway.version>1.10.0</fabric-gateway.version>
     <!-- The version that gRPC brings. -->
-    <guava.version>33.6.0-android</guava.version>
-    <jackson.version>2.23.0</jackson.version>
+    <guava.version>33.7.2-android</guava.version>
+    <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <logback.version>1.6.8</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
@@ -84,14 +84,12 @@
 
     <!-- Tests with this tag run only under the profile "full", or if they are asked for. -->
     <excludedGroups>full</excludedGroups>
-    <lint.javac>-Xlint:all,-processing,-serial,-try,-options${lint.newer}</lint.javac>
-    <!-- Lint that older compilers do not know. -->
-    <lint.newer/>
+    <lint.javac>-Xlint:all,-processing,-serial,-try,-this-escape</lint.javac>
     <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute get C2, with little inlining, once their long tests run. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
     <test.jvm.c2>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.jvm.c2>
     <test.jvm.computing>-XX:TieredStopAtLevel=1</test.jvm.computing>
-    <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -Dfile.encoding=UTF-8</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
     <!-- A test is interrupted after this time. It stays on its thread, because child processes and locks belong to the thread that set them up. -->
     <test.timeout>10m</test.timeout>
     <!-- An interrupt does not end a test that spins, and JUnit does not time dynamic tests, so a module's test JVM has a limit too. 0 means none. -->
@@ -166,16 +164,13 @@
       </dependency>
       <!-- Its models are generated from Kubernetes' schemas, and check the chart with Gson alone. -->
       <dependency>
-        <groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>24.0.0</version>
+        <groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>27.0.1</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
-      <!-- These two use the project's Jackson, gRPC, protobuf and Bouncy Castle. -->
+      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version></dependency>
+      <!-- It uses the project's gRPC, protobuf and Bouncy Castle. -->
       <dependency>
-        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>1.5.9</version>
-        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><version>2.5.10</version>
+        <groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><version>2.5.11</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
     </dependencies>
@@ -197,15 +192,15 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protoc.version}</protocVersion>
+            <protoc>${protoc.version}</protoc>
           </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -231,7 +226,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <!-- A jar is named after its packages: dev.grapevine.peer is in grapevine-peer-node. -->
@@ -257,15 +252,15 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tools</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
                 <requireUpperBoundDeps/>
               </rules>
             </configuration>
@@ -288,7 +283,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.jvm.compiler} ${test.jvm.arguments} "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
           <!-- A JVM would announce these variables in the output that tests read. -->
@@ -346,7 +341,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <lineEndings>UNIX</lineEndings>
               <java>
@@ -518,20 +513,6 @@
           <resource><directory>${maven.multiModuleProjectDirectory}</directory><includes><include>LICENSE</include></includes></resource>
         </resources>
       </build>
-    </profile>
-    <profile>
-      <id>lint-of-newer-jdk</id>
-      <activation><jdk>[21,)</jdk></activation>
-      <properties>
-        <lint.newer>,-this-escape</lint.newer>
-      </properties>
-    </profile>
-    <profile>
-      <id>native-access-granted</id>
-      <activation><jdk>[24,)</jdk></activation>
-      <properties>
-        <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -14,11 +14,6 @@ updates:
       - dependency-name: com.ibm.icu:icu4j
       # It follows gRPC, and testing/lint needs the oldest supported version.
       - dependency-name: com.google.guava:guava
-      # Error Prone from 2.43 and Checkstyle from 13 need JDK 21.
-      - dependency-name: com.google.errorprone:*
-        versions: ['>= 2.43']
-      - dependency-name: com.puppycrawl.tools:checkstyle
-        versions: ['>= 13']
   - package-ecosystem: github-actions
     directory: /
     schedule:

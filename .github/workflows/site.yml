@@ -36,7 +36,7 @@ jobs:
           cache: maven
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - id: pages
         if: github.ref == 'refs/heads/main' && vars.PUBLISH_SITE == 'true'
         uses: actions/configure-pages@v5

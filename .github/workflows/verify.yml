@@ -13,10 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        system: [ubuntu-24.04, ubuntu-24.04-arm]
-        java: [17, 21, 25]
-        include:
-          - {system: macos-latest, java: 25}
+        system: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest]
     runs-on: ${{ matrix.system }}
     timeout-minutes: 120
     steps:
@@ -24,17 +21,13 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: ./grapevine demo
       - run: mvn --batch-mode --no-transfer-progress verify -Pfull
 
   # Windows is for development: the command, the JUnit extension and the cluster library.
   windows:
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     runs-on: windows-latest
     timeout-minutes: 30
     defaults:
@@ -45,7 +38,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: .\grapevine.cmd --version
       - run: mvn --batch-mode --no-transfer-progress -pl examples/claims-contract -am package "-Dtest=ClaimsTest,ClusterTest" -Dsurefire.failIfNoSpecifiedTests=false

@@ -29,7 +29,7 @@
     <!-- The shim uses the project's gRPC, protobuf and Bouncy Castle. Without the contract API, it needs only the two libraries below it. -->
     <dependency><groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><scope>test</scope></dependency>
     <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.11.0</version><scope>test</scope></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.62.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.69.1</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

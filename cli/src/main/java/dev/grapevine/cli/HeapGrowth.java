@@ -8,12 +8,11 @@ import java.lang.ref.WeakReference;
 import java.util.function.LongSupplier;
 
 /**
- * Requests a full collection whenever the heap has grown, as the serial collector of Java 17 does by itself. That of Java 25 fills the old generation
+ * Requests a full collection whenever the heap has grown. By itself, the serial collector fills the old generation
  * with garbage up to the heap limit first, and keeps the young generation at its initial size until then. A full collection leaves 40 % of the old
  * generation free, so the next one does not follow at once.
  */
 final class HeapGrowth {
-    private static final int LAST_UNAFFECTED_JAVA = 21;
     /** A young collection may promote the weak reference instead of clearing it. */
     private static final long TIMEOUT_MILLIS = 1000;
 
@@ -29,12 +28,8 @@ final class HeapGrowth {
 
     /** Watches the heap of this process until it exits. */
     static void watch() {
-        if (Runtime.version().feature() > LAST_UNAFFECTED_JAVA) {
-            HeapGrowth growth = new HeapGrowth(Runtime.getRuntime()::totalMemory, HeapGrowth::collectIfSerial);
-            Pool.named("heap-growth")
-                    .newThread(growth::checkAfterEachCollection)
-                    .start();
-        }
+        HeapGrowth growth = new HeapGrowth(Runtime.getRuntime()::totalMemory, HeapGrowth::collectIfSerial);
+        Pool.named("heap-growth").newThread(growth::checkAfterEachCollection).start();
     }
 
     /** A weak reference reports collections without JMX, whose start would delay every short command. */

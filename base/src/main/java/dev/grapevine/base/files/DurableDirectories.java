@@ -20,7 +20,6 @@ public final class DurableDirectories {
 
     /** Creates a directory and its missing parents, and syncs their names. An existing directory is left as it is. */
     public static void create(Path directory, FileAttribute<?>... attributes) throws IOException {
-        // Some releases of Java 17 refuse a symbolic link to a directory.
         if (FileLookup.isDirectory(directory)) {
             return;
         }

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs the timeouts that every transaction sets, and that hardly ever expire. In Java 25, {@link CompletableFuture#orTimeout} wakes a thread when
+ * Runs the timeouts that every transaction sets, and that hardly ever expire. {@link CompletableFuture#orTimeout} wakes a thread when
  * a timeout is set, and again when it is cancelled. This class wakes its thread only for a new earliest timeout. It is safe from any thread.
  */
 public final class Timeouts {

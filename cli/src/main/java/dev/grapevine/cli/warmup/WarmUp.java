@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The warm-up runs while the CPU is idle. Lowering its priority would not work, because the real peer needs the same compiler threads.
  *
- * <p>The warm-up runs two ordinary peers in this process. A second process would not help, because compiled code cannot be shared in Java 17.
+ * <p>The warm-up runs two ordinary peers in this process. A second process would not help, because JVMs cannot share compiled code.
  *
  * <p>The warm-up ends after 40 s of CPU time, three minutes after the start, or when 60 % of the heap limit is in use.
  * It does not begin without 300 MB of spare memory, 64 MB in the temporary directory, room for 100 more threads, and

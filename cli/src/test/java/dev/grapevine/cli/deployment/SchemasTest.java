@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.RecordedNetwork;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -25,13 +24,15 @@ class SchemasTest {
         return (ObjectNode) RecordedNetwork.json(Path.of(System.getProperty("schemas"), name));
     }
 
-    private static Set<ValidationMessage> faults(ObjectNode schema, JsonNode document) {
+    private static List<?> faults(ObjectNode schema, JsonNode document) {
         // Without its addresses the validator fetches nothing.
         schema.remove(List.of("$schema", "$id", "id"));
-        return JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(schema).validate(document);
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                .getSchema(schema.toString())
+                .validate(document.toString(), InputFormat.JSON);
     }
 
-    private static Set<ValidationMessage> faultsInKubernetes(JsonNode manifest) {
+    private static List<?> faultsInKubernetes(JsonNode manifest) {
         boolean core = manifest.get("apiVersion").asText().equals("v1");
         JsonNode types = schema(core ? "api__v1_openapi.json" : "apis__apps__v1_openapi.json")
                 .get("components");

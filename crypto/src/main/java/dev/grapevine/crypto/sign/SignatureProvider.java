@@ -117,8 +117,7 @@ public final class SignatureProvider {
             if (hashes == HashFamily.SHA3) {
                 return EcdsaVerifier.of(ec, Bouncy.PROVIDER, Bouncy.SHA3_ECDSA, tables);
             }
-            // The JDK's provider lacks P-224, and that of JDK 17 refuses signatures whose point has an x above the
-            // order.
+            // The JDK's provider lacks P-224.
             return name().equals("SunEC")
                     ? Bouncy.ALL.verifier(key, hashes)
                     : EcdsaVerifier.of(ec, provider, verification, tables);

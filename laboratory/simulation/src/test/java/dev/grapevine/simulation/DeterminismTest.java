@@ -19,7 +19,7 @@ class DeterminismTest {
     private static final Path INSTALLED_JAVAS = Path.of("/usr/lib/jvm");
     private static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));
 
-    /** On another Java if one is installed. */
+    /** On a newer Java if one is installed. */
     @Test
     void oneSeedGivesTheSameTraceInAnotherProcess() throws IOException, InterruptedException {
         assertThat(traceIn(anotherJava().orElse(THIS_JAVA), 7))
@@ -38,8 +38,7 @@ class DeterminismTest {
         }
         try (Stream<Path> found = Files.list(INSTALLED_JAVAS)) {
             return found.filter(java -> Files.isExecutable(java.resolve("bin/java")))
-                    .filter(java -> feature(java) >= 17
-                            && feature(java) != Runtime.version().feature())
+                    .filter(java -> feature(java) > Runtime.version().feature())
                     .sorted()
                     .findFirst();
         }

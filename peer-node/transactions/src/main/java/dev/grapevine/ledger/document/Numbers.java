@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.document;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
@@ -41,9 +40,9 @@ public final class Numbers {
         return digits.scaleByPowerOfTen(-exponent).toPlainString() + (exponent < 0 ? "e" : "e+") + exponent;
     }
 
-    /** The fewest digits that identify a double. Before Java 19, {@link Double#toString} sometimes prints more. */
+    /** The fewest digits that identify a double. */
     private static BigDecimal shortest(double value) {
-        BigDecimal digits = new BigDecimal(NumberOutput.toString(value, true)).stripTrailingZeros();
+        BigDecimal digits = BigDecimal.valueOf(value).stripTrailingZeros();
         if (digits.precision() == 2 && Math.abs(value) < Double.MIN_NORMAL) {
             // Java's format has two digits at least, and prefers 4.9e-324 to 5e-324.
             BigDecimal single = digits.round(new MathContext(1));
