@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
@@ -29,10 +27,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Repeats tests for testing/shake. The arguments are the mode, the seed, the rounds, the tags and the classes. */
-@SuppressWarnings("removal")
 public class Shake implements TestExecutionListener {
-    static final int MOST_HOLD_MILLIS = Integer.getInteger("shake.hold");
-    static volatile Thread[] threads = {};
     final PrintStream out = System.out;
     final Map<String, long[]> begun = new HashMap<>();
     int round, tests, failures;
@@ -54,51 +49,12 @@ public class Shake implements TestExecutionListener {
                     .filters(named, TagFilter.includeTags(args[3]))
                     .configurationParameter("junit.jupiter.execution.timeout.default", "10m")
                     .build());
-            if (listener.round == 1 && args[0].equals("threads")) {
-                holdThreads(new SplittableRandom(Long.parseLong(args[1])));
-            }
             launcher.execute(plan, listener);
         }
         listener.out.printf(
                 "shake: %d of %d tests failed (mode %s, seed %s)%n",
                 listener.failures, listener.tests, args[0], args[1]);
         System.exit(listener.tests == 0 && listener.failures == 0 ? 3 : Math.min(listener.failures, 1));
-    }
-
-    /** The holder takes no lock and allocates nothing, because a held thread may have any lock. So another thread lists the threads. */
-    static void holdThreads(SplittableRandom random) {
-        ThreadGroup tested = Thread.currentThread().getThreadGroup();
-        Thread[] held = new Thread[64];
-        long[] until = new long[held.length];
-        Thread.State running = Thread.State.RUNNABLE;
-        Runnable lister = () -> {
-            for (Thread[] all = new Thread[4096]; ; LockSupport.parkNanos(10_000_000)) {
-                threads = Arrays.copyOf(all, tested.enumerate(all));
-            }
-        };
-        Runnable holder = () -> {
-            for (; ; LockSupport.parkNanos(2_000_000)) {
-                for (int i = 0; i < held.length; i++) {
-                    if (held[i] != null && System.nanoTime() - until[i] > 0) {
-                        held[i].resume();
-                        held[i] = null;
-                    }
-                }
-                for (Thread thread : threads) {
-                    int slot = random.nextInt(held.length);
-                    if (held[slot] == null && random.nextInt(thread.getState() == running ? 100 : 200) == 0) {
-                        until[slot] =
-                                System.nanoTime() + (long) (1e6 * Math.pow(MOST_HOLD_MILLIS, random.nextDouble()));
-                        (held[slot] = thread).suspend();
-                    }
-                }
-            }
-        };
-        for (Runnable task : List.of(lister, holder)) {
-            Thread thread = new Thread(tested.getParent(), task, "shake");
-            thread.setDaemon(true);
-            thread.start();
-        }
     }
 
     /** Returns the milliseconds on the clock, and those of CPU time in this process and in its ended children. */
