@@ -84,7 +84,7 @@
 
     <!-- Tests with this tag run only under the profile "full", or if they are asked for. -->
     <excludedGroups>full</excludedGroups>
-    <lint.javac>-Xlint:all,-processing,-serial,-try,-this-escape</lint.javac>
+    <lint.javac>-Xlint:all,-processing,-serial,-try,-this-escape,-restricted</lint.javac>
     <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute get C2, with little inlining, once their long tests run. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
     <test.jvm.c2>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.jvm.c2>

@@ -15,7 +15,7 @@ updates:
       # It follows gRPC, and testing/lint needs the oldest supported version.
       - dependency-name: com.google.guava:guava
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/java]
     schedule:
       interval: weekly
   - package-ecosystem: npm

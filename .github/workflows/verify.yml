@@ -18,11 +18,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/java
       - run: ./grapevine demo
       - run: mvn --batch-mode --no-transfer-progress verify -Pfull
 
@@ -35,10 +31,6 @@ jobs:
         shell: cmd
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/java
       - run: .\grapevine.cmd --version
       - run: mvn --batch-mode --no-transfer-progress -pl examples/claims-contract -am package "-Dtest=ClaimsTest,ClusterTest" -Dsurefire.failIfNoSpecifiedTests=false

@@ -20,7 +20,8 @@
     <!-- Applications choose the version of Guava, so the sources must compile with the oldest and smallest one that embed.md allows. -->
     <guava.version>32.0.1-android</guava.version>
     <enforcer.skipRules>requireUpperBoundDeps</enforcer.skipRules>
-    <lint.options>-Xplugin:ErrorProne -Xep:StringConcatToTextBlock:OFF -Xep:EffectivelyPrivate:OFF</lint.options>
+    <!-- The checks that are switched off concern style. -->
+    <lint.options>-Xplugin:ErrorProne -Xep:StringConcatToTextBlock:OFF -Xep:EffectivelyPrivate:OFF -Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF -Xep:RefactorSwitch:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</lint.options>
   </properties>
 
   <!-- The libraries of all modules. The modules themselves are not needed, so the lint runs beside their tests. -->

@@ -116,6 +116,7 @@ final class ChannelView {
         return ownOrganisation().all().isEmpty() && !hasSeenOwnOrganisation;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Lists lists() {
         List<NetworkMember> alive = ports.membership().alive();
         ByteString metadata = ports.membership().self().metadata();

@@ -37,6 +37,7 @@ final class MembershipTracker {
      *
      * @param peers another list whenever somebody has come or gone
      */
+    @SuppressWarnings("ReferenceEquality")
     void look(List<NetworkMember> peers) {
         if (peers == looked) {
             return;

@@ -187,6 +187,7 @@ final class StateInfoDigests {
     }
 
     /** The same until somebody comes, goes or says more than another height. */
+    @SuppressWarnings("ReferenceEquality")
     private Shared shared(boolean ours) {
         List<NetworkMember> alive = ports.membership().alive();
         if (alive != keptOf || keptVersion != cache.version()) {

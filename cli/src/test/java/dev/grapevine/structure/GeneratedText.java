@@ -3,6 +3,7 @@ package dev.grapevine.structure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -32,7 +33,7 @@ final class GeneratedText {
         }
         assertThat(file)
                 .as("run this test with -Dgenerate=true to update the file")
-                .usingCharset("UTF-8")
+                .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(expected);
     }
 }

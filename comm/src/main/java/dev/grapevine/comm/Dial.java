@@ -46,6 +46,7 @@ final class Dial {
     }
 
     /** Whether an outcome belongs to the attempt that is under way, and not to one that was called off. */
+    @SuppressWarnings("ReferenceEquality")
     boolean isCurrent(Object token) {
         return attempt == token;
     }

@@ -133,6 +133,7 @@ public final class IdentityPull implements PullItems {
         return candidates;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean isComplete() {
         if (ports.membership().hasStrangers()) {
             return false;

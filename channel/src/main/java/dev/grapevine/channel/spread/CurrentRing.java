@@ -15,6 +15,7 @@ final class CurrentRing {
         this.peers = peers;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     PeerRing get() {
         List<NetworkMember> now = peers.get();
         if (now != members) {

@@ -87,7 +87,6 @@ public final class FieldCursor {
         return bytes.substring(tagEnd, position);
     }
 
-    /** Whether the current field has this number and holds bytes, a string or a message. */
     /** The offset of the current field's tag. */
     int start() {
         return start;
@@ -102,6 +101,7 @@ public final class FieldCursor {
         return position;
     }
 
+    /** Whether the current field has this number and holds bytes, a string or a message. */
     public boolean isBytes(int wanted) {
         return number == wanted && wireType == BYTES;
     }

@@ -14,7 +14,7 @@ final class BroadcastQueue {
     static final int OVERHEAD = 6;
 
     private static final Comparator<Entry> LEAST_TOLD =
-            Comparator.comparingInt((Entry entry) -> entry.told).thenComparing(entry -> -entry.number);
+            Comparator.comparingInt((Entry entry) -> entry.told).thenComparingLong(entry -> -entry.number);
 
     /** Rounds for each time it is told, after which a rumour that hardly anybody may hear goes too. */
     private static final int OFFERS = 8;

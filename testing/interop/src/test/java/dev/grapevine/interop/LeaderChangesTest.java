@@ -50,6 +50,7 @@ class LeaderChangesTest {
     }
 
     /** Ends the leader, waits for another and brings the first one back. */
+    @SuppressWarnings("ReferenceEquality")
     private static Duration replace(FabricNetwork network, LabPeer leader, boolean kill) {
         List<LabPeer> others =
                 network.org1().stream().filter(peer -> peer != leader).toList();

@@ -42,6 +42,7 @@ class LeaderDeathsTest {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static void killLeaders(FabricNetwork network, List<LabPeer> leading, List<LabPeer> others) {
         List<LabPeer> all = new ArrayList<>(leading);
         all.addAll(others);

@@ -78,6 +78,7 @@ class LongRunTest {
      * The leader restarts in good order, and another leads meanwhile. What a Go peer says that has just started is not counted,
      * for it hears of everybody before it knows their identities; nor what Go peers say of our node while it is away.
      */
+    @SuppressWarnings("ReferenceEquality")
     private static void changeLeader(FabricNetwork network) {
         LabPeer leader = Leadership.awaitOne(network.org1());
         leader.stop();

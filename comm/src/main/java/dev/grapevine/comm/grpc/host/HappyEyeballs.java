@@ -164,6 +164,7 @@ public final class HappyEyeballs extends LoadBalancer {
                 .orElse(last);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void idle(Subchannel attempt) {
         if (attempt == connected) {
             connected = null;
@@ -175,6 +176,7 @@ public final class HappyEyeballs extends LoadBalancer {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void closeAllBut(@Nullable Subchannel kept) {
         stopWaiting();
         failed.clear();

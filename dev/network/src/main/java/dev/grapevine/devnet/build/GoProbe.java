@@ -97,7 +97,7 @@ final class GoProbe {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** The network's directory may be among the sources, and its files come and go. */
+            // The network's directory may be among the sources, and its files come and go.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) {
                 return FileVisitResult.CONTINUE;

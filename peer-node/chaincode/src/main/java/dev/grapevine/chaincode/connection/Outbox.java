@@ -35,7 +35,10 @@ public final class Outbox {
     private final Charge large;
 
     private final Charge small;
+
+    @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
     private final Set<CompletableFuture<Boolean>> waiting = new LinkedHashSet<>();
+
     private boolean closed;
 
     public Outbox(Call call, Quota memory) {

@@ -1,6 +1,5 @@
 package dev.grapevine.chaincode.conversation;
 
-import com.google.common.primitives.Ints;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +101,7 @@ final class OpenQuery implements AutoCloseable {
         memory.refund(chargedForCursor);
         chargedForCursor = 0;
         if (held > 0) {
-            chargedForCursor = memory.charge(Ints.saturatedCast(held));
+            chargedForCursor = memory.charge(held);
         }
     }
 

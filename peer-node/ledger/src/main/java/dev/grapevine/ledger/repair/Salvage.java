@@ -63,7 +63,7 @@ final class Salvage implements RowSink {
         // The WAL comes last, because it is the newest, and because only the tables tell what its IDs mean.
         List<Path> files = FileLookup.files(database).stream()
                 .sorted(Comparator.comparing((Path file) -> file.toString().endsWith(".log"))
-                        .thenComparing(file -> file.toString().length())
+                        .thenComparingInt(file -> file.toString().length())
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
         Salvage salvage = new Salvage(new SalvagedRows(scratch), files);

@@ -33,7 +33,7 @@ public record Footprint(ChannelDatabase database) {
     public long restOfOldestBlobFile() {
         File[] blobs = directory().toFile().listFiles((parent, name) -> name.endsWith(".blob"));
         return Arrays.stream(blobs == null ? new File[0] : blobs)
-                .min(Comparator.comparing((File blob) -> blob.getName().length())
+                .min(Comparator.comparingInt((File blob) -> blob.getName().length())
                         .thenComparing(File::getName))
                 .map(oldest -> Math.max(1, oldest.length() - blobGarbage()))
                 .orElse(0L);

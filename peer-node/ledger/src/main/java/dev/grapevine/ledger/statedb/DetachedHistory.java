@@ -82,6 +82,7 @@ public final class DetachedHistory {
      *
      * @throws IllegalStateException if the history was rebuilt or reopened while it was read
      */
+    @SuppressWarnings("ReferenceEquality")
     public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
         if (build != state.build()) {
             throw new OperationRefusedException("the ledger was rebuilt or reopened during the pruning; try again");

@@ -37,6 +37,7 @@ class BlockRowsTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void theReadersOfALargeBlockShareOneCopyUntilItIsRemoved() {
         Block block = Block.newBuilder()
                 .setHeader(BlockHeader.newBuilder().setDataHash(ByteString.copyFromUtf8("hash")))
@@ -64,6 +65,7 @@ class BlockRowsTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void theReadersOfALargeBlockThatAnEarlierVersionStoredShareOneCopy() {
         byte[] stored = large().toByteArray();
         try (BlockStore store = BlockStore.open(new ChannelId("lab"), folder.resolve("chain"))) {

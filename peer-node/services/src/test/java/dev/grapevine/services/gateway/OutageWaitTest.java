@@ -51,7 +51,7 @@ class OutageWaitTest {
             return now.get();
         }
 
-        /** Backoffs take no time, and longer pauses end when the test says so. */
+        // Backoffs take no time, and longer pauses end when the test says so.
         @Override
         public Executor delayed(Duration delay, Executor executor) {
             return delay.toSeconds() < 2 ? executor : task -> pauses.add(() -> executor.execute(task));

@@ -193,7 +193,7 @@ public final class MemoryStateStore implements StateStore {
         public void transactionIds(Visitor<ByteString> visitor) throws IOException {
             List<ByteString> ordered = new ArrayList<>(transactions);
             ordered.remove(ByteString.EMPTY);
-            ordered.sort(Comparator.comparing(ByteString::size).thenComparing(BYTES));
+            ordered.sort(Comparator.comparingInt(ByteString::size).thenComparing(BYTES));
             for (ByteString id : ordered) {
                 visitor.visit(id);
             }

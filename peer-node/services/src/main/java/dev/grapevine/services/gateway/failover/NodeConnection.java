@@ -124,6 +124,7 @@ public final class NodeConnection {
         }
 
         /** Ends the watch. A channel that is unavailable is given up, so that the next call need not wait for gRPC's own backoff. */
+        @SuppressWarnings("ReferenceEquality")
         public void end(Status status) {
             copy.close();
             synchronized (NodeConnection.this) {
