@@ -32,6 +32,8 @@ class SyncedRepairTest {
 
         assertThat(FileDamage.kindsIn(ledger.database()).get("log"))
                 .allSatisfy(log -> assertThat(log).isEmptyFile());
-        assertThat(Syncs.unsynced(ledger.database(), ".*\\.(sst|blob)")).isEmpty();
+        // The blob file stands for the flush. A compaction may follow, which syncs its table and then truncates it to
+        // the same length, and ext4 shows that table's last page as dirty again.
+        assertThat(Syncs.unsynced(ledger.database(), ".*\\.blob")).isEmpty();
     }
 }
