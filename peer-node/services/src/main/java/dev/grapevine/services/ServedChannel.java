@@ -100,7 +100,7 @@ public final class ServedChannel implements EndorsingChannel {
     public CompletableFuture<Optional<Block>> block(long number) {
         BlockReader reader = blocks().reader();
         return BlockPendingException.awaitingOn(
-                readers, () -> reader.blockOrRefuse(number).map(ServedChannel::parse));
+                readers, () -> reader.blockOrRefuse(number).map(bytes -> parse(bytes, false)));
     }
 
     /** Reads the newest configuration block. The result is empty if that precedes the ledger's snapshot. */
@@ -112,9 +112,9 @@ public final class ServedChannel implements EndorsingChannel {
         });
     }
 
-    private static Block parse(ByteString bytes) {
+    private static Block parse(ByteString bytes, boolean isSliced) {
         try {
-            return StoredBlock.slice(bytes);
+            return isSliced ? StoredBlock.slice(bytes) : StoredBlock.parse(bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a stored block does not parse", e);
         }
@@ -216,7 +216,7 @@ public final class ServedChannel implements EndorsingChannel {
 
             @Override
             public Block block(long number) {
-                return parse(reader.blockOrRefuse(number).orElseThrow());
+                return parse(reader.blockOrRefuse(number).orElseThrow(), true);
             }
 
             @Override
