@@ -224,6 +224,25 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- It comes first, in the last release that Maven 3.8 can run, so that an old Maven names the version that the build needs. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.7.0</version>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                <requireUpperBoundDeps/>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.9.1</version>
@@ -246,24 +265,6 @@
             <phase>generate-test-sources</phase>
             <goals><goal>add-test-source</goal></goals>
             <configuration><sources><source>src/testFixtures/java</source></sources></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.8.0</version>
-        <executions>
-          <execution>
-            <id>tools</id>
-            <goals><goal>enforce</goal></goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
-                <requireUpperBoundDeps/>
-              </rules>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -14,6 +14,8 @@ updates:
       - dependency-name: com.ibm.icu:icu4j
       # It follows gRPC, and testing/lint needs the oldest supported version.
       - dependency-name: com.google.guava:guava
+      # It must run with an outdated Maven, to refuse it.
+      - dependency-name: org.apache.maven.plugins:maven-enforcer-plugin
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/java]
     schedule:

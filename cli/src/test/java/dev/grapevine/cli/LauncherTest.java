@@ -45,6 +45,19 @@ class LauncherTest {
                 .endsWith("-jar " + home.toRealPath().resolve("grapevine.jar") + " peers\n");
     }
 
+    @Test
+    void refusesAnOldJavaBeforeItStartsAnything() throws Exception {
+        Path home = install("echo started");
+        Files.writeString(home.resolve("runtime/release"), "IMPLEMENTOR=\"Debian\"\nJAVA_VERSION=\"17.0.15\"\n");
+        Files.delete(home.resolve("classes.jsa.tried"));
+
+        assertThat(output(new ProcessBuilder("bash", home.resolve("grapevine").toString(), "peers")))
+                .startsWith("grapevine: Java 17 is too old")
+                .contains("Java 25", "JAVA_HOME")
+                .doesNotContain("started");
+        assertThat(home.resolve("classes.jsa.tried")).doesNotExist();
+    }
+
     /** The real JVM says which collector it has taken. It is told that the machine is too small for a choice of its own. */
     @ParameterizedTest
     @CsvSource({
