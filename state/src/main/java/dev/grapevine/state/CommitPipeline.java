@@ -213,9 +213,11 @@ final class CommitPipeline {
     }
 
     private void append(VerifiedBlock block) {
+        // The clock is read before anything changes, so that an exception leaves the block ready for the next attempt.
+        long now = context.scheduler().nanoTime();
         Ledger.Arrival arrival = Objects.requireNonNull(arrivals.remove(block.number()));
         appended.put(block.number(), arrival);
-        Given given = new Given(block, arrival, context.scheduler().nanoTime());
+        Given given = new Given(block, arrival, now);
         buffer.pop();
         inFlight.add(given);
         tip = block.headerHash();
