@@ -167,19 +167,18 @@ class PackagedCommandTest {
         assertThat(modules)
                 .extracting(ModuleDescriptor::name)
                 .containsExactlyInAnyOrder(
+                        "dev.grapevine.base",
                         "dev.grapevine.proto",
                         "dev.grapevine.crypto",
                         "dev.grapevine.data",
                         "dev.grapevine.comm",
                         "dev.grapevine.discovery",
-                        "dev.grapevine.gossip",
                         "dev.grapevine.channel",
                         "dev.grapevine.election",
                         "dev.grapevine.state",
                         "dev.grapevine.transactions",
                         "dev.grapevine.ledger",
                         "dev.grapevine.node",
-                        "dev.grapevine.gossipservice.privdata",
                         "dev.grapevine.chaincode",
                         "dev.grapevine.docker",
                         "dev.grapevine.s3",
