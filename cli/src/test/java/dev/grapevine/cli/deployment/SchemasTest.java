@@ -27,7 +27,7 @@ class SchemasTest {
     private static List<?> faults(ObjectNode schema, JsonNode document) {
         // Without its addresses the validator fetches nothing.
         schema.remove(List.of("$schema", "$id", "id"));
-        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(schema.toString())
                 .validate(document.toString(), InputFormat.JSON);
     }
