@@ -5,8 +5,8 @@ import { base, isExternal } from './project.js'
 
 const site = process.argv[2]
 const files = new Set(readdirSync(site, { recursive: true }).map(file => base + file))
-// javadoc itself links to anchors that it omits: JDK 17 in the list of constants, and JDK 25 for a record's type parameters.
-const omittedByJavadoc = /\/api\/(constant-values\.html#|.*#type-param-)/
+// javadoc itself links to anchors that it omits for a record's type parameters.
+const omittedByJavadoc = /\/api\/.*#type-param-/
 
 function attributes(html, names) {
   return [...html.matchAll(new RegExp(`<\\w+[^<>]*? (?:${names})="([^"]*)"`, 'g'))]

@@ -32,8 +32,10 @@ class SyncedRepairTest {
 
         assertThat(FileDamage.kindsIn(ledger.database()).get("log"))
                 .allSatisfy(log -> assertThat(log).isEmptyFile());
-        // The blob file stands for the flush. A compaction may follow, which syncs its table and then truncates it to
-        // the same length, and ext4 shows that table's last page as dirty again.
-        assertThat(Syncs.unsynced(ledger.database(), ".*\\.blob")).isEmpty();
+        // The flush numbers its tables before its blob file. A compaction may follow, which syncs its table and then
+        // truncates it to the same length, and ext4 shows that table's last page as dirty again.
+        Path lastFlushed = FileDamage.kindsIn(ledger.database()).get("blob").get(0);
+        assertThat(Syncs.unsynced(ledger.database(), ".*\\.(sst|blob)"))
+                .allSatisfy(dirty -> assertThat(dirty).isGreaterThan(lastFlushed));
     }
 }
