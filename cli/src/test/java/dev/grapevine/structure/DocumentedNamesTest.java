@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Commands, options, keys, routes and metrics that a version has documented go on being documented. Other tests hold the manuals to the program.
- * Names are only ever added to documented-names.txt.
+ * A name leaves documented-names.txt only if CHANGELOG.md names its replacement.
  */
 class DocumentedNamesTest {
     private static final Path DOCS = Path.of("../docs");

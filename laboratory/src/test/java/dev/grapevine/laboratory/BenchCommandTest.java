@@ -23,26 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class BenchCommandTest {
     @Test
-    @Tag("full")
-    void realPeersFindEachOtherAndTheFiguresAreOneLineOfJson() {
-        CommandRun run = CommandRun.of("bench", "membership", "--peers", "2", "--json");
-
-        assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(run.out().lines()).hasSize(1);
-        assertThat(run.json().get("n").asInt()).isEqualTo(2);
-        assertThat(run.json().get("membership_s").asDouble()).isPositive();
-        assertThat(run.json().get("bytes_per_peer").asDouble())
-                .as("both have sent at least their certificates")
-                .isGreaterThan(1_000);
-        assertThat(run.json().get("msgs_per_peer").asDouble()).isPositive();
-    }
-
-    @Test
-    void anUnknownScenarioIsWrongUsageAndTheOthersAreNamed() {
-        CommandRun run = CommandRun.of("bench", "disem-1k");
+    void sharedDataNeedsTwoPeers() {
+        CommandRun run = CommandRun.of("bench", "data", "--peers", "1");
 
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("disem-1k", "dissem-1k ", "failure-blackhole");
+        assertThat(run.err()).contains("--peers must be 2 to 200");
     }
 
     @Test

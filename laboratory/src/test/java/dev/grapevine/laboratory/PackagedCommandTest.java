@@ -134,14 +134,14 @@ class PackagedCommandTest {
 
     @Test
     void knowsTheBenchmarks() throws Exception {
-        assertThat(run(2, "bench", "none")).contains("unknown scenario 'none'", "failure-blackhole");
+        assertThat(run(0, "bench", "--help")).contains("validate", "availability");
     }
 
     @Test
     void describesTheCommandsOfTheLaboratory() throws Exception {
         assertThat(run(0, "--help")).contains("bench", "simulate", "sweep");
         assertThat(run(0, "help", "verify", "endorsements")).contains("--release");
-        assertThat(run(0, "completion")).contains("dissem-100k", "failure-blackhole", "partition-heal");
+        assertThat(run(0, "completion")).contains("lost-orderer", "partition-heal");
     }
 
     @Test

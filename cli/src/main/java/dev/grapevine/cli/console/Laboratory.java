@@ -18,9 +18,7 @@ import picocli.CommandLine.Command;
  * path: they lie in a directory beside the command's jar. Until they are loaded, a placeholder stands for each of their commands in the help.
  */
 public final class Laboratory {
-    public static final String BENCH =
-            "Benchmark peers on this machine, with real gRPC, TLS and signatures over loopback and"
-                    + " all peers in one process.";
+    public static final String BENCH = "Benchmark peers on this machine, with real gRPC, TLS and signatures.";
     public static final String SIMULATE =
             "Simulate many peers in virtual time, with a scenario's network and faults. The same"
                     + " seed gives the same run.";

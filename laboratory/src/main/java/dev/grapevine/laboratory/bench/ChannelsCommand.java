@@ -7,7 +7,6 @@ import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

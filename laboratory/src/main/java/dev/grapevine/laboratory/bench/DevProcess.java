@@ -9,7 +9,6 @@ import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

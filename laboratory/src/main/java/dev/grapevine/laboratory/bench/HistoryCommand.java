@@ -8,7 +8,6 @@ import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.node.server.Ports;
-import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

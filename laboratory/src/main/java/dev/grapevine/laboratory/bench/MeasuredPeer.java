@@ -15,7 +15,6 @@ import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.simulation.bench.ProcessLoad;
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;

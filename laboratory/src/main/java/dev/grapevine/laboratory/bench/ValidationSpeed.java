@@ -1,7 +1,6 @@
 package dev.grapevine.laboratory.bench;
 
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.simulation.bench.ProcessLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

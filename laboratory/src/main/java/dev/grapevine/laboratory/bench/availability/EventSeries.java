@@ -1,9 +1,9 @@
 package dev.grapevine.laboratory.bench.availability;
 
 import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.laboratory.bench.ProcessLoad;
 import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Orderers;
-import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

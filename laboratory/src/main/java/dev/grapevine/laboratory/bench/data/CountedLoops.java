@@ -1,4 +1,4 @@
-package dev.grapevine.simulation.bench;
+package dev.grapevine.laboratory.bench.data;
 
 import dev.grapevine.comm.grpc.NettyThreads;
 import io.grpc.netty.shaded.io.netty.channel.Channel;

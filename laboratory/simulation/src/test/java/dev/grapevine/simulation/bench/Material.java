@@ -9,7 +9,6 @@ import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
@@ -35,11 +34,6 @@ record Material(NetworkDescription network, Block genesis) {
 
     MemberFiles peer(int number) {
         return network.peer(1, number);
-    }
-
-    /** Identity of the first peer. */
-    SigningIdentity member() {
-        return peer(0).identity();
     }
 
     /** The trust of a peer that has joined the channel. */

@@ -1,4 +1,4 @@
-package dev.grapevine.simulation.bench;
+package dev.grapevine.laboratory.bench.data;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler.Sharable;

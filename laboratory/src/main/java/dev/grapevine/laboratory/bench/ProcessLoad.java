@@ -1,4 +1,4 @@
-package dev.grapevine.simulation.bench;
+package dev.grapevine.laboratory.bench;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,10 +21,6 @@ public final class ProcessLoad {
     private final double allAtStart = all();
     private final double stolenAtStart = stolen();
     private final long start = System.nanoTime();
-
-    ProcessLoad() {
-        this(ProcessHandle.current());
-    }
 
     public ProcessLoad(ProcessHandle process) {
         this.process = process;
@@ -87,12 +83,8 @@ public final class ProcessLoad {
     }
 
     /** Seconds in which a core of ours was ready to run and the machine below gave it to somebody else. */
-    double stolenSeconds() {
+    public double stolenSeconds() {
         return stolen() - stolenAtStart;
-    }
-
-    static double residentMebibytes() {
-        return Long.parseLong(words("/proc/self/status", "VmRSS:").get(1)) / KIB_PER_MIB;
     }
 
     /** The files and sockets that the process has open now. */

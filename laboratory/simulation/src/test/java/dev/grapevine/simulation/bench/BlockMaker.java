@@ -55,14 +55,6 @@ final class BlockMaker {
         return block;
     }
 
-    List<Block> next(int count, int bytes) {
-        List<Block> blocks = new ArrayList<>();
-        for (int index = 0; index < count; index++) {
-            blocks.add(next(bytes));
-        }
-        return blocks;
-    }
-
     private ByteString transaction(int bytes) {
         ChannelHeader header = ChannelHeader.newBuilder()
                 .setType(HeaderType.ENDORSER_TRANSACTION_VALUE)
