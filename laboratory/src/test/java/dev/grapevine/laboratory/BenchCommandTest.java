@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.rig.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.base.ChildJvm;
 import dev.grapevine.cli.demo.NodeProcess;
-import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.rig.Await;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;

@@ -5,10 +5,17 @@ import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.ChainLoad;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ProcessLoad;
+import dev.grapevine.laboratory.bench.rig.RunningOrderer;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -96,8 +103,7 @@ public final class ChannelsCommand implements Callable<Integer> {
                 output.during(() -> "generating the chains", () -> chains.make(port, count, load));
             }
             Map<String, String> variables = idle ? IdleChannels.variables() : Map.of();
-            try (MeasuredPeer peer = new MeasuredPeer(
-                    chains, program.command(data.path()), data.path(), MeasuredPeer.Place.local(0), variables)) {
+            try (Peer peer = program.start(chains, data.path(), variables)) {
                 JsonNode figures = Json.of(
                         idle ? new IdleChannels(chains, peer).measure(outage) : measure(chains, peer, data.path()));
                 output.print(figures, FigureText.text(figures));
@@ -106,13 +112,13 @@ public final class ChannelsCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Map<String, Object> measure(ValidChains chains, MeasuredPeer peer, Path data) throws IOException {
+    private Map<String, Object> measure(ValidChains chains, Peer peer, Path data) throws IOException {
         List<ChannelId> channels = chains.channels();
         Map<String, Object> figures = new LinkedHashMap<>();
         channels.forEach(peer::join);
         figures.put("channels", channels.size());
         figures.put("empty_handles", peer.load().handles());
-        figures.put("empty_kib_each", kibibytesOnDisk(data) / channels.size());
+        figures.put("empty_kib_each", Linux.bytesOnDisk(data) / 1024 / channels.size());
         if (privateMebibytes == 0) {
             figures.putAll(fill(peer, channels, new RunningOrderer(chains, chains.ordererData())));
             return figures;
@@ -127,7 +133,7 @@ public final class ChannelsCommand implements Callable<Integer> {
     }
 
     /** Has the peer read all blocks and start again; then stops the ordering node. */
-    private static Map<String, Object> fill(MeasuredPeer peer, List<ChannelId> channels, RunningOrderer orderer) {
+    private static Map<String, Object> fill(Peer peer, List<ChannelId> channels, RunningOrderer orderer) {
         Map<String, Object> figures = new LinkedHashMap<>();
         try (orderer) {
             long all = channels.stream().mapToLong(orderer::height).sum();
@@ -135,7 +141,7 @@ public final class ChannelsCommand implements Callable<Integer> {
             figures.put("peak_handles", awaitBlocks(peer, all));
             figures.put("peak_mib", busy.peakMebibytes());
             figures.put("busy_s", busy.seconds());
-            peer.requireValid(orderer.height(ValidChains.FIRST) - 1);
+            Results.requireValid(peer, orderer.height(ValidChains.FIRST) - 1);
             peer.restart();
             ProcessLoad restarted = peer.load();
             awaitBlocks(peer, all);
@@ -145,20 +151,13 @@ public final class ChannelsCommand implements Callable<Integer> {
     }
 
     /** Waits until the peer has that many blocks in all channels together; returns the most file handles that it had meanwhile. */
-    private static long awaitBlocks(MeasuredPeer peer, long all) {
+    private static long awaitBlocks(Peer peer, long all) {
         ProcessLoad load = peer.load();
         long handles = 0;
         do {
-            MeasuredPeer.pause(10);
+            Await.looks(10);
             handles = Math.max(handles, load.handles());
         } while (peer.blocks() < all);
         return handles;
-    }
-
-    /** Asks {@code du}, since Java does not tell the room that a database has reserved behind the end of a file. */
-    private static long kibibytesOnDisk(Path folder) throws IOException {
-        Process du = new ProcessBuilder("du", "-sk", folder.toString()).start();
-        String said = new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return Long.parseLong(said.split("\\s", 2)[0]);
     }
 }

@@ -7,6 +7,7 @@ import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.laboratory.bench.rig.ProcessLoad;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.MspId;
 import java.io.IOException;

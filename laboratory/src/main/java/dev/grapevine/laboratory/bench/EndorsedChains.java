@@ -4,16 +4,21 @@ import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.EndorserClient;
-import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.RunningOrderer;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,14 +41,14 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
  */
 final class EndorsedChains implements AutoCloseable {
     private final ValidChains network;
-    private final MeasuredPeer peer;
+    private final Peer peer;
     private final SigningIdentity secondEndorser;
     private final BlockSigner signer;
     private final Map<ChannelId, List<Block>> chains = new LinkedHashMap<>();
     private final LoadChaincode chaincode;
 
     /** @param network has the keys and the genesis blocks, in a temporary folder; the peer has joined all its channels */
-    EndorsedChains(ValidChains network, MeasuredPeer peer, LoadChaincode.Writes writes) throws IOException {
+    EndorsedChains(ValidChains network, Peer peer, LoadChaincode.Writes writes) throws IOException {
         this.network = network;
         this.peer = peer;
         this.secondEndorser = network.identity(2);
@@ -51,15 +56,15 @@ final class EndorsedChains implements AutoCloseable {
         network.channels()
                 .forEach(channel ->
                         chains.put(channel, new ArrayList<>(List.of(Input.block(network.genesis(channel))))));
-        this.chaincode = new LoadChaincode(writes, Ports.free());
+        this.chaincode = new LoadChaincode(writes, new Endpoint("localhost", Ports.free()));
     }
 
     /** Installs the chaincode, and has it approved and committed in every channel. */
     void deploy() throws IOException {
         ApproveChaincodeDefinitionForMyOrgArgs.Builder definition =
                 chaincode.definition(List.of(network.network().organisation(1).mspId()), 0, 0).toBuilder();
+        chaincode.installOn(peer);
         try (Connection admin = peer.connect("Admin")) {
-            boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
             commit(admin, "ApproveChaincodeDefinitionForMyOrg", definition.build());
             // The arguments of a commit are those of an approval, without the package.
             commit(admin, "CommitChaincodeDefinition", definition.clearSource().build());
@@ -81,7 +86,7 @@ final class EndorsedChains implements AutoCloseable {
     void awaitCommit() throws IOException {
         try (RunningOrderer orderer = order()) {
             while (peer.blocks() < blocks()) {
-                MeasuredPeer.pause(2);
+                Await.looks(2);
             }
         }
     }

@@ -7,6 +7,11 @@ import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.laboratory.bench.rig.ChainLoad;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ProcessLoad;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import java.util.Arrays;
@@ -67,7 +72,7 @@ public final class HistoryCommand implements Callable<Integer> {
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains network = new ValidChains(folder.path());
             network.make(Ports.free(), 1, ChainLoad.NONE);
-            try (MeasuredPeer peer = new MeasuredPeer(network, program.command(data.path()), data.path());
+            try (Peer peer = program.start(network, data.path(), Map.of());
                     EndorsedChains chain = new EndorsedChains(network, peer, new LoadChaincode.Writes(1, bytes, 0))) {
                 peer.join(ValidChains.FIRST);
                 chain.deploy();
@@ -85,7 +90,7 @@ public final class HistoryCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Map<String, Object> measure(MeasuredPeer peer, EndorsedChains chain) {
+    private Map<String, Object> measure(Peer peer, EndorsedChains chain) {
         double[] millis = new double[QUERIES];
         ProcessLoad load = peer.load();
         try (Connection user = peer.connect("User1")) {

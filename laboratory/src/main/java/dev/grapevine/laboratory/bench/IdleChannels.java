@@ -1,9 +1,11 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.cli.console.Input;
 import dev.grapevine.cli.demo.WorkFolder;
-import dev.grapevine.orderer.DevelopmentOrderer;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ProcessSample;
+import dev.grapevine.laboratory.bench.rig.RunningOrderer;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,14 +19,14 @@ final class IdleChannels {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int PAUSES_PER_SECOND = 40;
     /** A peer connects to the orderer after it has opened its channels, and that work belongs to its restart. */
-    private static final int SETTLING_SECONDS = 10;
+    private static final Duration SETTLING = Duration.ofSeconds(10);
 
     private final ValidChains chains;
-    private final MeasuredPeer peer;
+    private final Peer peer;
     private final List<ChannelId> channels;
     private final Map<String, Object> figures = new LinkedHashMap<>();
 
-    IdleChannels(ValidChains chains, MeasuredPeer peer) {
+    IdleChannels(ValidChains chains, Peer peer) {
         this.chains = chains;
         this.peer = peer;
         this.channels = chains.channels();
@@ -47,20 +49,14 @@ final class IdleChannels {
         figures.put("channels", channels.size());
         double beforeOutage;
         try (WorkFolder empty = WorkFolder.of(null)) {
-            for (ChannelId channel : channels) {
-                DevelopmentOrderer.store(
-                        empty.path(),
-                        channel,
-                        List.of(Input.block(chains.genesis(channel))).iterator());
-            }
+            chains.storeGenesisBlocks(empty.path());
             try (RunningOrderer orderer = new RunningOrderer(chains, empty.path())) {
                 channels.forEach(peer::join);
                 restart(orderer);
                 beforeOutage = peer.sample().cpuSeconds();
             }
         }
-        MeasuredPeer.pause(
-                Math.toIntExact(outage.multipliedBy(PAUSES_PER_SECOND).toSeconds()));
+        Await.elapse(outage);
         ProcessSample afterOutage = peer.sample();
         figures.put("outage_cpu_s", afterOutage.cpuSeconds() - beforeOutage);
         figures.put("outage_private_mib", afterOutage.privateMebibytes());
@@ -68,7 +64,7 @@ final class IdleChannels {
             figures.put("commit_s", awaitHeightsOf(orderer));
             figures.put("commit_cpu_s", peer.sample().cpuSeconds() - afterOutage.cpuSeconds());
             figures.put("committed_blocks", peer.blocks() - channels.size());
-            peer.requireValid(orderer.height(ValidChains.FIRST) - 1);
+            Results.requireValid(peer, orderer.height(ValidChains.FIRST) - 1);
         }
         return figures;
     }
@@ -77,7 +73,7 @@ final class IdleChannels {
         peer.restart();
         figures.put("restart_s", awaitHeightsOf(orderer));
         figures.put("open_cpu_s", peer.sample().cpuSeconds());
-        MeasuredPeer.pause(SETTLING_SECONDS * PAUSES_PER_SECOND);
+        Await.elapse(SETTLING);
         ProcessSample settled = peer.sample();
         figures.put("restart_cpu_s", settled.cpuSeconds());
         figures.put("private_mib", settled.privateMebibytes());
@@ -91,10 +87,9 @@ final class IdleChannels {
         long begun = System.nanoTime();
         do {
             if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-                throw new CommandFailure("the peer has only " + peer.blocks() + " of " + all
-                        + " blocks; its log says:\n" + peer.process().lastWords());
+                throw peer.failure("has only " + peer.blocks() + " of " + all + " blocks");
             }
-            MeasuredPeer.pause(PAUSES_PER_SECOND / 2 + channels.size() / 5);
+            Await.looks(PAUSES_PER_SECOND / 2 + channels.size() / 5);
         } while (peer.blocks() < all);
         return (System.nanoTime() - begun) / 1e9;
     }

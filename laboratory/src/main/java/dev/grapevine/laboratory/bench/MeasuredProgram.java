@@ -1,14 +1,17 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.console.Installation;
 import dev.grapevine.cli.console.WrongUsage;
-import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Place;
+import dev.grapevine.laboratory.bench.rig.Program;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -42,23 +45,12 @@ public final class MeasuredProgram {
         return directory != null;
     }
 
-    /** The command line of the peer. A Grapevine peer runs with the options that this process has. */
-    List<String> command(Path data) throws IOException {
-        return command(program, data, ManagementFactory.getRuntimeMXBean().getInputArguments());
-    }
-
-    /** Returns the command line of a binary, or without one that of a Grapevine peer with these JVM options. */
-    public static List<String> command(@Nullable String program, Path data, List<String> javaOptions)
-            throws IOException {
-        if (program != null) {
-            return List.of(program, "node", "start");
-        }
-        return NodeProcess.java(Installation.MAIN_CLASS, javaOptions, grapevineArguments(data));
-    }
-
-    /** Returns the arguments with which the {@code grapevine} command starts a peer that only variables configure. */
-    public static List<String> grapevineArguments(Path data) throws IOException {
-        Path config = Files.writeString(data.resolve("core.yaml"), "peer: {}\n");
-        return List.of("node", "start", "--config", config.toString());
+    /** Starts the peer with its ledger in a new directory. A Grapevine peer runs with the JVM options of this process. */
+    Peer start(ValidChains chain, Path data, Map<String, String> settings) throws IOException {
+        List<String> command = new Program(program == null ? Mode.GRAPEVINE_DIRECT : Mode.GO_DIRECT, program)
+                .command(data, ManagementFactory.getRuntimeMXBean().getInputArguments());
+        Peer peer = new Peer("the peer", chain, Place.local(1, 0), data, command, settings);
+        peer.start();
+        return peer;
     }
 }

@@ -8,6 +8,11 @@ import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.sign.SigningIdentity;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.ChainGenerator;
+import dev.grapevine.laboratory.bench.rig.ChainLoad;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import io.grpc.Status;
@@ -35,7 +40,7 @@ final class PrivatePushes implements StreamingOrderer.Sending, AutoCloseable {
 
     private static final int IN_FLIGHT = 100;
 
-    private final MeasuredPeer peer;
+    private final Peer peer;
     private final long blocksAhead;
     private final Connection connection;
     private final Supplier<StreamObserver<Envelope>> stream;
@@ -49,7 +54,7 @@ final class PrivatePushes implements StreamingOrderer.Sending, AutoCloseable {
     private long nonce;
     private long height;
 
-    PrivatePushes(ValidChains chains, ChainLoad load, MeasuredPeer peer) throws IOException {
+    PrivatePushes(ValidChains chains, ChainLoad load, Peer peer) throws IOException {
         MemberFiles endorser = chains.network().peer(2, 0);
         SigningIdentity identity = endorser.identity();
         Path certificate = endorser.tls().resolve("server.crt");
@@ -62,7 +67,7 @@ final class PrivatePushes implements StreamingOrderer.Sending, AutoCloseable {
         this.peer = peer;
         this.blocksAhead = MOST_WAITING_BYTES / blockBytes(load);
         this.connection = Connection.open(
-                peer.address(),
+                peer.place().endpoint().toString(),
                 identity,
                 new TlsFiles(chains.network().peer(1, 0).tlsCa(), certificate, key));
         this.stream = Suppliers.memoize(() -> open(SignedGossipMessage.signed(
@@ -113,7 +118,7 @@ final class PrivatePushes implements StreamingOrderer.Sending, AutoCloseable {
     private void awaitHeight(long wanted) {
         while (height < wanted) {
             height = Math.max(height, peer.blocks());
-            MeasuredPeer.pause(height < wanted ? 2 : 0);
+            Await.looks(height < wanted ? 2 : 0);
         }
     }
 

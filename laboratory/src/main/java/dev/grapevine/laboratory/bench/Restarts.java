@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.client.Connection;
-import dev.grapevine.cli.client.PeerClient;
-import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ProcessSample;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ final class Restarts {
     private Restarts() {}
 
     /** Starts two stopped peers in turns, so that a change in the machine's speed affects both. */
-    static Map<String, Object> compare(MeasuredPeer full, long height, MeasuredPeer empty, int times) {
+    static Map<String, Object> compare(Peer full, long height, Peer empty, int times) {
         List<Start> ofFull = new ArrayList<>();
         List<Start> ofEmpty = new ArrayList<>();
         for (int time = 0; time < times; time++) {
@@ -41,35 +41,26 @@ final class Restarts {
         return figures;
     }
 
-    private static Start start(MeasuredPeer peer, long height) {
+    private static Start start(Peer peer, long height) {
         long begun = System.nanoTime();
-        peer.process().start();
-        while (!peer.isListening() || !hasHeight(peer, height)) {
+        peer.start();
+        while (peer.queryHeight() != height) {
             if (!peer.process().isAlive() || System.nanoTime() - begun > PATIENCE.toNanos()) {
-                throw new CommandFailure("the peer did not restart with " + height + " blocks; its log says:\n"
-                        + peer.process().lastWords());
+                throw peer.failure("did not restart with " + height + " blocks");
             }
-            MeasuredPeer.pause(1);
+            Await.looks(1);
         }
         return new Start((System.nanoTime() - begun) / 1e9, peer.sample());
     }
 
     /** A stop cancels the compactions that the run has left, so each further start would begin them again. */
-    private static void awaitCompactions(MeasuredPeer peer) {
+    private static void awaitCompactions(Peer peer) {
         long begun = System.nanoTime();
         double written;
         do {
             written = peer.sample().writtenMebibytes();
-            MeasuredPeer.pause(CALM_PAUSES);
+            Await.looks(CALM_PAUSES);
         } while (peer.sample().writtenMebibytes() > written + 1 && System.nanoTime() - begun < PATIENCE.toNanos());
-    }
-
-    private static boolean hasHeight(MeasuredPeer peer, long height) {
-        try (Connection admin = peer.connect("Admin")) {
-            return new PeerClient(admin).info(ValidChains.FIRST.name()).getHeight() == height;
-        } catch (CommandFailure starting) {
-            return false;
-        }
     }
 
     /** The first start is reported apart, because only that one can find a long WAL and unfinished compactions. */

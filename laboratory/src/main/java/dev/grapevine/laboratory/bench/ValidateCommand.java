@@ -3,12 +3,16 @@ package dev.grapevine.laboratory.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.grapevine.cli.client.Connection;
-import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
+import dev.grapevine.laboratory.bench.rig.ChainLoad;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ProcessLoad;
+import dev.grapevine.laboratory.bench.rig.RunningOrderer;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import java.time.Duration;
@@ -154,7 +158,7 @@ public final class ValidateCommand implements Callable<Integer> {
             }
             output.remark("grapevine: the peer's ledger and log are in " + data.path());
             Map<String, Object> figures;
-            try (MeasuredPeer peer = new MeasuredPeer(chain, program.command(data.path()), data.path())) {
+            try (Peer peer = program.start(chain, data.path(), Map.of())) {
                 figures = byPeer
                         ? endorseAndMeasure(chain, peer, load.blocks())
                         : program.keepsChain() ? measureStored(chain, peer) : measureStreamed(chain, peer, load);
@@ -223,7 +227,7 @@ public final class ValidateCommand implements Callable<Integer> {
         }
     }
 
-    private Map<String, Object> measureStored(ValidChains chain, MeasuredPeer peer) throws IOException {
+    private Map<String, Object> measureStored(ValidChains chain, Peer peer) throws IOException {
         try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData())) {
             int stored = orderer.warmUp(ValidChains.FIRST);
             peer.join(ValidChains.FIRST);
@@ -231,23 +235,21 @@ public final class ValidateCommand implements Callable<Integer> {
         }
     }
 
-    private Map<String, Object> measureStreamed(ValidChains chain, MeasuredPeer peer, ChainLoad load)
-            throws IOException {
+    private Map<String, Object> measureStreamed(ValidChains chain, Peer peer, ChainLoad load) throws IOException {
         try (PrivatePushes pushes = new PrivatePushes(chain, load, peer);
                 StreamingOrderer orderer = new StreamingOrderer(chain, load, pushes)) {
             peer.join(ValidChains.FIRST);
             ValidationSpeed speed = speed(peer, blockTransactions, orderer::check);
             Map<String, Object> figures = speed.measure(ChainLoad.FIRST_BLOCK, load.height());
             if (workload == ChainLoad.Pattern.PURGES) {
-                peer.requirePrivateData(speed.height() - 1);
+                Results.requirePrivateData(peer, speed.height() - 1);
             }
             return figures;
         }
     }
 
     /** One more block is endorsed than is measured: its commit shows that the peer has found the ordering node again. */
-    private Map<String, Object> endorseAndMeasure(ValidChains network, MeasuredPeer peer, long blocks)
-            throws IOException {
+    private Map<String, Object> endorseAndMeasure(ValidChains network, Peer peer, long blocks) throws IOException {
         LoadChaincode.Writes each = new LoadChaincode.Writes(writes, valueBytes, privately ? valueBytes : 0);
         try (EndorsedChains chain = new EndorsedChains(network, peer, each)) {
             peer.join(ValidChains.FIRST);
@@ -266,20 +268,17 @@ public final class ValidateCommand implements Callable<Integer> {
         }
     }
 
-    private ValidationSpeed speed(MeasuredPeer peer, int transactionsInBlock, Runnable check) {
+    private ValidationSpeed speed(Peer peer, int transactionsInBlock, Runnable check) {
         return new ValidationSpeed(
                 peer, transactionsInBlock, timeLimit, check, tenth -> output.remark("grapevine: " + row(tenth)));
     }
 
     /** No orderer runs, so the empty ledger stays empty. */
-    private Map<String, Object> restarts(ValidChains chain, MeasuredPeer peer) throws IOException {
-        long height;
-        try (Connection admin = peer.connect("Admin")) {
-            height = new PeerClient(admin).info(ValidChains.FIRST.name()).getHeight();
-        }
+    private Map<String, Object> restarts(ValidChains chain, Peer peer) throws IOException {
+        long height = peer.info().getHeight();
         peer.process().stop();
         try (WorkFolder data = WorkFolder.of(null);
-                MeasuredPeer empty = new MeasuredPeer(chain, program.command(data.path()), data.path())) {
+                Peer empty = program.start(chain, data.path(), Map.of())) {
             empty.join(ValidChains.FIRST);
             empty.process().stop();
             return Restarts.compare(peer, height, empty, restarts);

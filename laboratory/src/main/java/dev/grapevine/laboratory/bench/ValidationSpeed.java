@@ -1,6 +1,9 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ProcessLoad;
+import dev.grapevine.laboratory.bench.rig.ProcessSample;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +27,7 @@ final class ValidationSpeed {
     private static final int MOST_PAUSES = 40;
     private static final Duration STALL = Duration.ofMinutes(10);
 
-    private final MeasuredPeer peer;
+    private final Peer peer;
     private final int blockTransactions;
     private final Duration limit;
     private final Runnable check;
@@ -39,11 +42,7 @@ final class ValidationSpeed {
      * @param progress gets the figures of each tenth when it ends
      */
     ValidationSpeed(
-            MeasuredPeer peer,
-            int blockTransactions,
-            Duration limit,
-            Runnable check,
-            Consumer<Map<String, Object>> progress) {
+            Peer peer, int blockTransactions, Duration limit, Runnable check, Consumer<Map<String, Object>> progress) {
         this.peer = peer;
         this.blockTransactions = blockTransactions;
         this.limit = limit;
@@ -88,7 +87,7 @@ final class ValidationSpeed {
                 tenth.putAll(sample.footprint(peer.data()));
                 tenths.add(tenth);
                 progress.accept(tenth);
-                peer.requireNoneInvalid();
+                Results.requireNoneInvalid(peer);
                 last = sample;
                 lastHeight = now;
             }
@@ -103,7 +102,7 @@ final class ValidationSpeed {
         figures.putAll(beginnings);
         figures.put("other_cpu_s", load.otherSeconds());
         figures.put("tenths", tenths);
-        peer.requireValid(now - 1);
+        Results.requireValid(peer, now - 1);
         return figures;
     }
 
@@ -114,15 +113,14 @@ final class ValidationSpeed {
 
     /** Each look costs both processes, so looks are rare while the next height at which a figure is due is far away. */
     private void look(long due) {
-        MeasuredPeer.pause((int) Math.min(MOST_PAUSES, 1 + (due - now) * blockTransactions / TRANSACTIONS_PER_PAUSE));
+        Await.looks((int) Math.min(MOST_PAUSES, 1 + (due - now) * blockTransactions / TRANSACTIONS_PER_PAUSE));
         check.run();
         long seen = peer.blocks();
         if (seen > now) {
             now = seen;
             advanced = System.nanoTime();
         } else if (System.nanoTime() - advanced > STALL.toNanos()) {
-            throw new CommandFailure("the peer has stalled at height " + now + "; its log says:\n"
-                    + peer.process().lastWords());
+            throw peer.failure("has stalled at height " + now);
         }
     }
 

@@ -7,6 +7,11 @@ import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.ChainLoad;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.RunningOrderer;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.PruneRequest;
@@ -16,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +42,7 @@ class PrunedSpaceTest {
         chain.make(Ports.free(), 1, new ChainLoad(blocks, ValidationSpeed.BLOCK_TRANSACTIONS, 2, 200));
         Path data = Files.createDirectories(folder.resolve("data"));
         try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData());
-                MeasuredPeer peer = new MeasuredPeer(chain, new MeasuredProgram().command(data), data)) {
+                Peer peer = new MeasuredProgram().start(chain, data, Map.of())) {
             peer.join(ValidChains.FIRST);
             new ValidationSpeed(
                             peer, ValidationSpeed.BLOCK_TRANSACTIONS, ValidationSpeed.UNLIMITED, () -> {}, tenth -> {})
@@ -67,18 +73,18 @@ class PrunedSpaceTest {
             assertThat(result.getFirstBefore()).isPositive();
             assertThat(result.getFirstAfter()).isEqualTo(blocks + 2 - KEPT);
             assertThat(before - after).isGreaterThanOrEqualTo(ofBlocks * 4 / 5);
-            peer.requireValid(blocks + 1);
+            Results.requireValid(peer, blocks + 1);
         }
     }
 
-    private static void restart(MeasuredPeer peer) {
+    private static void restart(Peer peer) {
         peer.restart();
         while (!answers(peer)) {
-            MeasuredPeer.pause(10);
+            Await.looks(10);
         }
     }
 
-    private static boolean answers(MeasuredPeer peer) {
+    private static boolean answers(Peer peer) {
         if (peer.blocks() == 0) {
             return false;
         }
@@ -89,7 +95,7 @@ class PrunedSpaceTest {
         }
     }
 
-    private static PruneResult prune(MeasuredPeer peer, Consumer<String> progress) {
+    private static PruneResult prune(Peer peer, Consumer<String> progress) {
         PruneRequest.Builder request =
                 PruneRequest.newBuilder().setChannel(ValidChains.FIRST.name()).setKeep(KEPT);
         try (Connection admin = peer.connect("Admin")) {

@@ -1,23 +1,21 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
-import dev.grapevine.laboratory.bench.processes.Linux;
-import dev.grapevine.laboratory.bench.processes.Mode;
-import dev.grapevine.laboratory.bench.processes.Report;
-import dev.grapevine.laboratory.bench.processes.RunOptions;
-import dev.grapevine.laboratory.bench.processes.Supervisor;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Report;
+import dev.grapevine.laboratory.bench.rig.RunOptions;
+import dev.grapevine.laboratory.bench.rig.Supervisor;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -106,9 +104,11 @@ public final class AvailabilityCommand implements Callable<Integer> {
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
         return run.supervise(true, assignment -> {
             checkSurroundings(assignment);
-            JsonNode report = Json.of(measure(chosen, assignment.directory()));
-            output.print(report, AvailabilityReport.text(report));
-            return Report.failures(report);
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("calls_per_s", rate);
+            fields.put("repeat", repeat);
+            fields.put("modes", measure(chosen, assignment.directory()));
+            return run.print(output, Optional.empty(), fields, AvailabilityReport::text);
         });
     }
 
@@ -128,27 +128,16 @@ public final class AvailabilityCommand implements Callable<Integer> {
 
     private Map<String, Object> measure(List<Mode> chosen, Path directory) throws IOException {
         Set<Event> ordered = events.isEmpty() ? EnumSet.allOf(Event.class) : EnumSet.copyOf(events);
-        Map<String, Object> results = new LinkedHashMap<>();
-        long start = System.nanoTime();
+        Consumer<String> progress = Report.progress(output);
         try (Site site = new Site(directory.resolve("keys"))) {
-            for (Mode mode : chosen) {
+            return Report.ofModes(chosen, (mode, figures) -> {
                 Programs programs = mode.isGo()
                         ? new Programs(mode, run.goPeer(), oldGoPeer, run.goOrderer(), run.goPeer())
                         : new Programs(mode, grapevine, oldGrapevine, run.goOrderer(), run.goPeer());
-                Consumer<String> progress = text -> output.remark("grapevine: [%d s] %s: %s"
-                        .formatted(Duration.ofNanos(System.nanoTime() - start).toSeconds(), mode, text));
-                results.put(
-                        mode.toString(),
-                        new EventSeries(site, programs, directory.resolve(mode.toString()), rate, repeat, progress)
-                                .run(ordered));
-            }
+                Path own = directory.resolve(mode.toString());
+                new EventSeries(site, programs, own, rate, repeat, text -> progress.accept(mode + ": " + text))
+                        .run(ordered, figures);
+            });
         }
-        Map<String, Object> report = new LinkedHashMap<>();
-        report.put("calls_per_s", rate);
-        report.put("repeat", repeat);
-        report.put("cores", Runtime.getRuntime().availableProcessors());
-        report.put("orderer", run.goOrderer() == null ? "development" : "Fabric");
-        report.put("modes", results);
-        return report;
     }
 }

@@ -1,7 +1,8 @@
 package dev.grapevine.laboratory.bench.availability;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.laboratory.bench.processes.Report;
+import dev.grapevine.laboratory.bench.rig.Report;
+import dev.grapevine.laboratory.bench.rig.Report.Figure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,23 +10,21 @@ import java.util.stream.Stream;
 
 /** Formats the report as a table with a row for each event and mode, followed by the causes of the failed calls. */
 final class AvailabilityReport {
-    private record Column(String label, String key, int decimals) {}
-
-    private static final List<Column> COLUMNS = List.of(
-            new Column("calls", "calls", 0),
-            new Column("failed", "failed", 0),
-            new Column("at faulty peer", "failed_at_faulty_peer", 0),
-            new Column("elsewhere", "failed_elsewhere", 0),
-            new Column("longest delay (s)", "longest_delay_s", 1),
-            new Column("last failure (s)", "last_failure_after_end_s", 1),
-            new Column("missed events", "missed_events", 0),
-            new Column("repeated events", "repeated_events", 0));
+    private static final List<Figure> COLUMNS = List.of(
+            new Figure("calls", "calls", 0),
+            new Figure("failed", "failed", 0),
+            new Figure("at faulty peer", "failed_at_faulty_peer", 0),
+            new Figure("elsewhere", "failed_elsewhere", 0),
+            new Figure("longest delay (s)", "longest_delay_s", 1),
+            new Figure("last failure (s)", "last_failure_after_end_s", 1),
+            new Figure("missed events", "missed_events", 0),
+            new Figure("repeated events", "repeated_events", 0));
 
     private AvailabilityReport() {}
 
     static String text(JsonNode report) {
         List<List<String>> table = new ArrayList<>();
-        table.add(Stream.concat(Stream.of("event", "mode"), COLUMNS.stream().map(Column::label))
+        table.add(Stream.concat(Stream.of("event", "mode"), COLUMNS.stream().map(Figure::label))
                 .toList());
         List<String> details = new ArrayList<>();
         for (Event event : Event.values()) {
@@ -45,16 +44,16 @@ final class AvailabilityReport {
             }
         }
         List<String> lines = new ArrayList<>();
-        table.forEach(row -> lines.add(Report.aligned(row, table)));
+        lines.addAll(Report.aligned(table));
         lines.add("\nThe delay is that of a successful call. The last failure is counted from the fault's end.");
         lines.addAll(details);
         return String.join("\n", lines);
     }
 
-    private static String cell(JsonNode figures, Column column) {
-        JsonNode range = figures.path("range").path(column.key());
+    private static String cell(JsonNode figures, Figure column) {
+        JsonNode range = figures.path("range").path(column.field());
         if (range.isMissingNode()) {
-            return Report.cell(figures.path(column.key()), column.decimals());
+            return column.cell(figures);
         }
         String least = Report.cell(range.path(0), column.decimals());
         String most = Report.cell(range.path(1), column.decimals());

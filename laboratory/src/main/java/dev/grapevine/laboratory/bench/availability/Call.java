@@ -15,7 +15,7 @@ record Call(String function, String peer, long start, long end, Optional<String>
     private static final Pattern IDENTIFIER = Pattern.compile("\\b[0-9a-f]{16,}\\b");
     private static final Pattern ADDRESS =
             Pattern.compile("(peer\\d\\.org\\d\\.test|\\d+(\\.\\d+){3})(:\\d+)?( of \\w+MSP)?");
-    private static final Pattern DEADLINE = Pattern.compile("answered DEADLINE_EXCEEDED.*");
+    private static final Pattern DEADLINE = Pattern.compile("(?<=: DEADLINE_EXCEEDED);.*");
     private static final Pattern TIME = Pattern.compile("\\b\\d+(\\.\\d+)? ?(seconds|[mn]?s)\\b");
 
     boolean failed() {
@@ -26,8 +26,7 @@ record Call(String function, String peer, long start, long end, Optional<String>
     String cause() {
         String text = IDENTIFIER.matcher(failure.orElseThrow()).replaceAll("ID");
         text = TIME.matcher(text).replaceAll("TIME");
-        return DEADLINE.matcher(ADDRESS.matcher(text).replaceAll("HOST"))
-                .replaceFirst("did not answer within the deadline");
+        return DEADLINE.matcher(ADDRESS.matcher(text).replaceAll("HOST")).replaceFirst("");
     }
 
     /** Returns for how long calls have been started and have succeeded since a moment, or since the last failure if that is later. */

@@ -1,5 +1,6 @@
 package dev.grapevine.laboratory.bench.availability;
 
+import dev.grapevine.laboratory.bench.rig.EventStream;
 import io.grpc.Status;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,10 +22,7 @@ final class Checkpoint {
 
     /** Returns a request that begins after the last received event. */
     synchronized ChaincodeEventsRequest.Builder resumption() {
-        ChaincodeEventsRequest.Builder request =
-                ChaincodeEventsRequest.newBuilder().setAfterTransactionId(transaction);
-        request.getStartPositionBuilder().getSpecifiedBuilder().setNumber(block);
-        return request;
+        return EventStream.eventsFrom(block).setAfterTransactionId(transaction);
     }
 
     synchronized void receive(ChaincodeEventsResponse response) {

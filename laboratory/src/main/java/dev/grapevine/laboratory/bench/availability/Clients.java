@@ -1,34 +1,31 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.cli.client.GatewayClient;
+import com.google.common.base.Throwables;
+import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.laboratory.bench.LoadChaincode;
-import io.grpc.Context;
+import dev.grapevine.laboratory.bench.rig.AsyncGateway;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.Peer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** The gateway clients of both organisations. They start calls at a fixed rate, however long earlier calls take, and never retry. */
 final class Clients implements AutoCloseable {
-    // These are the deadlines of the applications in fabric-samples.
-    private static final Duration SUBMIT = Duration.ofSeconds(5);
-    private static final Duration COMMIT_STATUS = Duration.ofSeconds(60);
-
     private final List<Peer> peers;
     private final Duration endorseDeadline;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Call>> started = new CopyOnWriteArrayList<>();
     private final Set<String> committed = ConcurrentHashMap.newKeySet();
     private final ScheduledFuture<?> ticks;
@@ -44,9 +41,7 @@ final class Clients implements AutoCloseable {
     private void startCall() {
         int turn = started.size() % peers.size();
         int round = started.size() / peers.size();
-        Write write =
-                new Write(peers.get(turn), (turn + round) % 2 == 0 ? LoadChaincode.PUBLIC : LoadChaincode.PRIVATE);
-        started.add(CompletableFuture.supplyAsync(write::run, threads));
+        started.add(write(peers.get(turn), (turn + round) % 2 == 0 ? LoadChaincode.PUBLIC : LoadChaincode.PRIVATE));
     }
 
     /** Returns the calls before the oldest one that is still in flight. After {@link #close}, these are all calls. */
@@ -70,63 +65,29 @@ final class Clients implements AutoCloseable {
             started.forEach(CompletableFuture::join);
         } finally {
             timer.shutdownNow();
-            threads.shutdownNow();
         }
     }
 
     /** The three requests of a write stay with one peer while it is ready, and otherwise go to the other peer of its organisation. */
-    private final class Write {
-        private final long start = System.nanoTime();
-        private final String function;
-        private Peer peer;
-        private String receiver = "";
+    private CompletableFuture<Call> write(Peer first, String function) {
+        long start = System.nanoTime();
+        AtomicReference<Optional<Peer>> receiver = new AtomicReference<>(Optional.of(first));
+        Function<String, Connection> route =
+                method -> receiver.updateAndGet(last -> last.flatMap(peer -> peer.orSubstitute(peers)))
+                        .orElseThrow(() -> new CommandFailure(method + ": no peer of the organisation is ready"))
+                        .backend()
+                        .connection();
+        return AsyncGateway.transact(route, endorseDeadline, () -> {}, function)
+                .thenAccept(committed::add)
+                .handle((done, failure) -> new Call(
+                        function,
+                        Objects.requireNonNull(receiver.get()).map(Peer::name).orElse(""),
+                        start,
+                        System.nanoTime(),
+                        Optional.ofNullable(failure).map(Clients::inOneLine)));
+    }
 
-        Write(Peer peer, String function) {
-            this.peer = peer;
-            this.function = function;
-        }
-
-        Call run() {
-            Optional<String> failure;
-            try {
-                GatewayClient.Endorsed endorsed = request(
-                        "Endorse",
-                        endorseDeadline,
-                        gateway -> gateway.endorse(
-                                GatewayClient.Call.of(LoadChaincode.NAME, List.of(function)), List.of()));
-                String id = request("Submit", SUBMIT, gateway -> {
-                    gateway.submit(endorsed);
-                    return endorsed.id();
-                });
-                TxValidationCode code = request("CommitStatus", COMMIT_STATUS, gateway -> gateway.status(id))
-                        .getResult();
-                failure = code == TxValidationCode.VALID ? Optional.empty() : Optional.of("CommitStatus: " + code);
-                if (failure.isEmpty()) {
-                    committed.add(id);
-                }
-            } catch (CommandFailure e) {
-                failure = Optional.of(String.valueOf(e.getMessage())
-                        .replaceFirst("; check --peer.*", "")
-                        .replaceAll("\\s*\\n\\s*", "; "));
-            }
-            return new Call(function, receiver, start, System.nanoTime(), failure);
-        }
-
-        private <T> T request(String method, Duration deadline, Function<GatewayClient, T> request) {
-            receiver = "";
-            peer = peer.orSubstitute(peers)
-                    .orElseThrow(() -> new CommandFailure(method + ": no peer of the organisation is ready"));
-            receiver = peer.name();
-            Context.CancellableContext context =
-                    Context.current().withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS, timer);
-            Context outer = context.attach();
-            try {
-                return request.apply(peer.backend().gateway());
-            } catch (CommandFailure e) {
-                throw new CommandFailure(method + ": " + e.getMessage());
-            } finally {
-                context.detachAndCancel(outer, null);
-            }
-        }
+    private static String inOneLine(Throwable failure) {
+        return String.valueOf(Throwables.getRootCause(failure).getMessage()).replaceAll("\\s*\\n\\s*", "; ");
     }
 }

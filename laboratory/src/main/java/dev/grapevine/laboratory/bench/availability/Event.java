@@ -1,7 +1,8 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.rig.AsyncGateway;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Linux;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +35,7 @@ enum Event {
 
     /** The applications in fabric-samples allow 15 s. A call that must wait for a restart needs more. */
     Duration endorseDeadline() {
-        return Duration.ofSeconds(this == SIBLING_RESTART ? 30 : 15);
+        return this == SIBLING_RESTART ? Duration.ofSeconds(30) : AsyncGateway.ENDORSE;
     }
 
     /** Returns why this event cannot be measured with some programs, or nothing if it can. */
@@ -63,9 +64,9 @@ enum Event {
     }
 
     /** Returns the action that causes the fault, checks its effect and ends it. */
-    Runnable fault(Network network, Trial trial) {
-        PeerFaults peers = new PeerFaults(network, trial);
-        LinkFaults links = new LinkFaults(network, trial);
+    Runnable fault(Fleet fleet, Trial trial) {
+        PeerFaults peers = new PeerFaults(fleet, trial);
+        LinkFaults links = new LinkFaults(fleet, trial);
         return switch (this) {
             case ROLLING_UPGRADE, ROLLING_RESTART -> peers::restartInTurn;
             case SIBLING_RESTART -> peers::restartSiblings;
@@ -73,13 +74,13 @@ enum Event {
             case DEAD_CONNECTIONS -> links::dropOrdererConnections;
             case LOST_ORDERER -> links::loseOrderer;
             case LEADER_WITHOUT_ORDERER, STATIC_LEADERS -> links::cutLeaderFromOrderers;
-            case ORDERER_OUTAGE, MIXED_ORGANISATION -> new OrdererOutage(network, trial)::run;
+            case ORDERER_OUTAGE, MIXED_ORGANISATION -> new OrdererOutage(fleet, trial)::run;
             case PARTITION -> links::partition;
             case ONE_WAY_PARTITION -> links::partitionOneWay;
             case PACKET_LOSS -> links::losePackets;
             case FROZEN_PEER -> peers::freeze;
             case KILLED_PEER -> peers::kill;
-            case SLOW_LINK -> new SlowLink(network, trial)::catchUp;
+            case SLOW_LINK -> new SlowLink(fleet, trial)::catchUp;
             case MOVED_PEERS -> peers::move;
             case WRONG_CLOCK -> peers::runWithWrongClock;
             case PROXY_RESTART -> links::restartProxy;

@@ -1,21 +1,15 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import com.google.protobuf.ByteString;
-import dev.grapevine.cli.client.Connection;
-import dev.grapevine.laboratory.bench.LoadChaincode;
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Testbed;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.EventStream;
+import dev.grapevine.laboratory.bench.rig.Peer;
 import io.grpc.Context;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
-import org.hyperledger.fabric.protos.gateway.SignedChaincodeEventsRequest;
 
 /** One listener for chaincode events at each peer. After an error, a listener resumes from its checkpoint at a ready peer of its organisation. */
 final class EventListeners implements AutoCloseable {
@@ -39,31 +33,13 @@ final class EventListeners implements AutoCloseable {
     private void listen(Peer home, List<Peer> peers, Checkpoint checkpoint) {
         while (!streams.isCancelled() && !checkpoint.isStopped()) {
             home.orSubstitute(peers)
-                    .ifPresent(peer ->
-                            checkpoint.ended(read(peer.backend().gateway().connection(), checkpoint)));
+                    .ifPresent(peer -> checkpoint.ended(EventStream.ofEvents(
+                                    peer.backend().connection(),
+                                    checkpoint.resumption(),
+                                    (stream, events) -> checkpoint.receive(events))
+                            .ended()
+                            .join()));
             Await.elapse(RETRY);
-        }
-    }
-
-    /** Reads one stream to its end. */
-    private static Status read(Connection connection, Checkpoint checkpoint) {
-        ByteString request = checkpoint
-                .resumption()
-                .setChannelId(Testbed.CHANNEL)
-                .setChaincodeId(LoadChaincode.NAME)
-                .setIdentity(connection.identity().serialized())
-                .build()
-                .toByteString();
-        try {
-            GatewayGrpc.newBlockingStub(connection.channel())
-                    .chaincodeEvents(SignedChaincodeEventsRequest.newBuilder()
-                            .setRequest(request)
-                            .setSignature(connection.identity().sign(request))
-                            .build())
-                    .forEachRemaining(checkpoint::receive);
-            return Status.OK;
-        } catch (StatusRuntimeException e) {
-            return e.getStatus();
         }
     }
 

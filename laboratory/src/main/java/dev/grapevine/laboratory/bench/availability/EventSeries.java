@@ -1,9 +1,8 @@
 package dev.grapevine.laboratory.bench.availability;
 
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.laboratory.bench.ProcessLoad;
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Orderers;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.ProcessLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +23,10 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
     private static final Duration QUIET = Duration.ofSeconds(3);
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
 
-    /** Returns the figures. If an event cannot be carried out, they have a {@code failure} beside the events before it. */
-    Map<String, Object> run(Set<Event> events) throws IOException {
+    /** Adds the figures of each event when it ends, so that a later failure does not lose them. */
+    void run(Set<Event> events, Map<String, Object> figures) throws IOException {
         Map<String, Object> results = new LinkedHashMap<>();
-        Map<String, Object> figures = new LinkedHashMap<>(Map.of("events", results));
+        figures.put("events", results);
         List<Event> possible = new ArrayList<>();
         for (Event event : events) {
             event.obstacle(programs)
@@ -35,33 +34,26 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
                             obstacle -> results.put(event.toString(), Map.of("skipped", obstacle)),
                             () -> possible.add(event));
         }
-        try {
-            List<Event> together =
-                    possible.stream().filter(event -> !event.needsOwnNetwork()).toList();
-            if (!together.isEmpty()) {
-                onNewNetwork(together, directory, results);
-            }
-            for (Event event : possible) {
-                if (event.needsOwnNetwork()) {
-                    onNewNetwork(List.of(event), directory.resolve(event.toString()), results);
-                }
-            }
-        } catch (CommandFailure e) {
-            figures.put("failure", String.valueOf(e.getMessage()));
+        List<Event> together =
+                possible.stream().filter(event -> !event.needsOwnNetwork()).toList();
+        if (!together.isEmpty()) {
+            onNewNetwork(together, directory, results);
         }
-        return figures;
+        for (Event event : possible) {
+            if (event.needsOwnNetwork()) {
+                onNewNetwork(List.of(event), directory.resolve(event.toString()), results);
+            }
+        }
     }
 
     private void onNewNetwork(List<Event> events, Path home, Map<String, Object> results) throws IOException {
         String phase = "the start";
         progress.accept("starting the orderer and the peers");
         Programs chosen = events.contains(Event.STATIC_LEADERS) ? programs.direct() : programs;
-        try (Orderers.Running orderer = Orderers.start(
-                        programs.orderer(), site.chain(), Site.ORDERER_LISTENER, home.resolve("orderer"));
-                Network network = new Network(site, orderer, chosen, home)) {
-            network.start(events.contains(Event.ROLLING_UPGRADE), events.contains(Event.MIXED_ORGANISATION));
-            network.define(events.contains(Event.SIBLING_RESTART) ? 1 : 2);
-            requireHealth(network);
+        try (Fleet fleet = new Fleet(site, chosen, home)) {
+            fleet.start(events.contains(Event.ROLLING_UPGRADE), events.contains(Event.MIXED_ORGANISATION));
+            fleet.define(events.contains(Event.SIBLING_RESTART) ? 1 : 2);
+            requireHealth(fleet);
             boolean healthy = true;
             for (Event event : events) {
                 phase = event.toString();
@@ -69,10 +61,10 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
                 // After one upgrade, no peer has the old release.
                 while (runs.size() < (event == Event.ROLLING_UPGRADE ? 1 : repeat)) {
                     if ((event == Event.PROXY_RESTART && runs.isEmpty()) || !healthy) {
-                        network.restart(event == Event.PROXY_RESTART);
-                        requireHealth(network);
+                        fleet.restart(event == Event.PROXY_RESTART);
+                        requireHealth(fleet);
                     }
-                    healthy = measure(event, network, runs);
+                    healthy = measure(event, fleet, runs);
                     results.put(phase, Repetitions.figures(runs));
                 }
             }
@@ -82,18 +74,18 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
     }
 
     /** Adds the figures of one run of an event, and returns whether the network has recovered. */
-    private boolean measure(Event event, Network network, List<Map<String, Object>> runs) throws IOException {
+    private boolean measure(Event event, Fleet fleet, List<Map<String, Object>> runs) throws IOException {
         Trial trial = new Trial(System::nanoTime, Instant.now());
         ProcessLoad load = new ProcessLoad(ProcessHandle.current());
         List<Call> calls;
         boolean recovered;
-        try (EventListeners listeners = new EventListeners(network.gateways(), network.height())) {
-            Clients clients = new Clients(network.gateways(), rate, event.endorseDeadline());
+        try (EventListeners listeners = new EventListeners(fleet.gateways(), fleet.height())) {
+            Clients clients = new Clients(fleet.gateways(), rate, event.endorseDeadline());
             try (clients) {
                 // With a fixed delay, every fault would begin during a call to the same peer.
                 Await.elapse(LEAD_IN.plusNanos(ThreadLocalRandom.current().nextLong(LEAD_IN.toNanos())));
-                trial.run(event.fault(network, trial));
-                recovered = recovers(network, clients);
+                trial.run(event.fault(fleet, trial));
+                recovered = recovers(fleet, clients);
             }
             calls = clients.calls();
             listeners.count(clients.committed(), trial);
@@ -107,9 +99,9 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
         return recovered;
     }
 
-    private void requireHealth(Network network) {
-        try (Clients clients = new Clients(network.gateways(), rate, Event.NO_FAULT.endorseDeadline())) {
-            if (!recovers(network, clients)) {
+    private void requireHealth(Fleet fleet) {
+        try (Clients clients = new Clients(fleet.gateways(), rate, Event.NO_FAULT.endorseDeadline())) {
+            if (!recovers(fleet, clients)) {
                 throw new CommandFailure("the network does not work even without a fault: "
                         + clients.calls().stream()
                                 .flatMap(call -> call.failure().stream())
@@ -120,10 +112,10 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
     }
 
     /** Waits until the peers have settled and all calls of a following period have succeeded. */
-    private static boolean recovers(Network network, Clients clients) {
+    private static boolean recovers(Fleet fleet, Clients clients) {
         AtomicLong unsettled = new AtomicLong(System.nanoTime());
         return Await.within(RECOVERY_LIMIT, Duration.ofMillis(500), () -> {
-            if (!network.isSettled()) {
+            if (!fleet.isSettled()) {
                 unsettled.set(System.nanoTime());
             }
             return Call.quietTime(clients.calls(), unsettled.get()).compareTo(QUIET) >= 0;

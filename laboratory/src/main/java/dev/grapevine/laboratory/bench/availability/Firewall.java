@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Linux;
-import dev.grapevine.laboratory.bench.processes.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.Namespaces;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;

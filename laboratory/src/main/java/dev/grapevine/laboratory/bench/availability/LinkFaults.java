@@ -1,8 +1,8 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Linux;
-import dev.grapevine.laboratory.bench.processes.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Peer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The events in the network. Except behind the proxy, the peers' links to the clients and the chaincode keep working. */
-record LinkFaults(Network network, Trial trial) {
+record LinkFaults(Fleet fleet, Trial trial) {
     /** This is longer than the deadline of an endorsement, so a peer cannot simply wait for the fault's end. */
     static final Duration OUTAGE = Duration.ofSeconds(20);
     /** This is long enough to show whether a peer replaces a dead connection by itself. */
@@ -25,16 +25,12 @@ record LinkFaults(Network network, Trial trial) {
     void dropOrdererConnections() {
         String orderer = busiestOrderer();
         List<String> clients = new ArrayList<>();
-        for (Peer peer : network.peers()) {
-            String sockets = Linux.run(
-                    network.site()
-                            .namespaces()
-                            .inside(peer.index(), List.of("ss", "-Htn", "state", "established", "dst", orderer)),
-                    "");
-            Pattern.compile(Pattern.quote(peer.address()) + "]?:(\\d+)")
+        for (Peer peer : fleet.peers()) {
+            String sockets = fleet.site().run(peer, "ss", "-Htn", "state", "established", "dst", orderer);
+            Pattern.compile(Pattern.quote(peer.place().host()) + "]?:(\\d+)")
                     .matcher(sockets)
                     .results()
-                    .forEach(port -> clients.add(peer.address() + " . " + port.group(1)));
+                    .forEach(port -> clients.add(peer.place().host() + " . " + port.group(1)));
         }
         Trial.requireEffect(!clients.isEmpty(), "no peer is connected to " + orderer);
         trial.note("connections", clients.size());
@@ -51,7 +47,7 @@ record LinkFaults(Network network, Trial trial) {
 
     /** Gateways may prefer one address, and the loss of an unused one would prove nothing. */
     private String busiestOrderer() {
-        List<String> orderers = network.site().orderers();
+        List<String> orderers = fleet.site().orderers();
         long[] bytes = firewall()
                 .count(orderers.stream().map(orderer -> "ip daddr " + orderer).toList(), SAMPLE);
         return Collections.max(orderers, Comparator.comparingLong(orderer -> bytes[orderers.indexOf(orderer)]));
@@ -59,7 +55,7 @@ record LinkFaults(Network network, Trial trial) {
 
     void cutLeaderFromOrderers() {
         String leader = strikeLeader();
-        String orderers = set(network.site().orderers());
+        String orderers = set(fleet.site().orderers());
         drop(OUTAGE, between(leader, orderers), between(orderers, leader));
     }
 
@@ -78,13 +74,13 @@ record LinkFaults(Network network, Trial trial) {
     }
 
     void restartProxy() {
-        List<String> clients = network.proxy().stop();
+        List<String> clients = fleet.proxy().stop();
         Trial.requireEffect(
                 clients.contains(Namespaces.HUB) && clients.stream().distinct().count() > 1,
                 "the clients or the peers have bypassed the proxy");
         trial.note("connections", clients.size());
         Await.elapse(PROXY_DOWNTIME);
-        network.startProxy();
+        fleet.startProxy();
     }
 
     private void drop(Duration time, String... conditions) {
@@ -94,17 +90,17 @@ record LinkFaults(Network network, Trial trial) {
     }
 
     private String strikeLeader() {
-        Peer leader = network.leader();
+        Peer leader = fleet.leader();
         trial.strike(leader.name());
-        return leader.address();
+        return leader.place().host();
     }
 
     private Firewall firewall() {
-        return new Firewall(network.site().namespaces());
+        return new Firewall(fleet.site().namespaces());
     }
 
     private String peers() {
-        return set(network.peers().stream().map(Peer::address).toList());
+        return set(fleet.peers().stream().map(peer -> peer.place().host()).toList());
     }
 
     private static String between(String senders, String receivers) {

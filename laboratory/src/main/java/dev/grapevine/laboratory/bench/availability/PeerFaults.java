@@ -1,7 +1,8 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.Peer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,33 +27,32 @@ final class PeerFaults {
 
     private static final Pattern TIME = Pattern.compile("\"time\":\\s*\"([^\"]+)\"");
 
-    private final Network network;
+    private final Fleet fleet;
     private final Trial trial;
     private long longestStop;
 
-    PeerFaults(Network network, Trial trial) {
-        this.network = network;
+    PeerFaults(Fleet fleet, Trial trial) {
+        this.fleet = fleet;
         this.trial = trial;
     }
 
     /** The peers always return with the measured release, so this is an upgrade if they have run the old one. */
     void restartInTurn() {
-        inTurn(network.peers(), Peer::start);
+        inTurn(fleet.peers(), Peer::start);
     }
 
     /** Only Org1's peers store the collection in this event, so each needs the other for every private write. */
     void restartSiblings() {
-        inTurn(network.peers().subList(0, 2), Peer::start);
+        inTurn(fleet.peers().subList(0, 2), Peer::start);
     }
 
     /** Both peers of an organisation move, because the other peer would hide that a moved one cannot be reached. */
     void move() {
-        inTurn(network.peers().subList(2, Site.PEERS), peer -> {
-            String former = peer.address();
-            peer.move();
+        inTurn(fleet.peers().subList(2, Site.PEERS), peer -> {
+            String former = peer.place().host();
+            fleet.move(peer);
             Trial.requireEffect(
-                    !Linux.run(network.site().namespaces().inside(peer.index(), List.of("ip", "address")), "")
-                            .contains(former + "/"),
+                    !fleet.site().run(peer, "ip", "address").contains(former + "/"),
                     peer.name() + " still has its old address");
             peer.start();
         });
@@ -83,7 +83,7 @@ final class PeerFaults {
     }
 
     void kill() {
-        Peer leader = network.leader();
+        Peer leader = fleet.leader();
         trial.strike(leader.name());
         leader.process().kill();
         stayDown(leader, DEAD);
@@ -92,7 +92,7 @@ final class PeerFaults {
     }
 
     void freeze() {
-        Peer leader = network.leader();
+        Peer leader = fleet.leader();
         List<ProcessHandle> process = List.of(leader.process().handle());
         trial.strike(leader.name());
         Linux.signal("STOP", process);
@@ -114,8 +114,8 @@ final class PeerFaults {
                 "1",
                 "FAKETIME_FORCE_MONOTONIC_FIX",
                 "0");
-        Peer peer = network.leader();
-        restart(peer, stopped -> stopped.start(false, ahead));
+        Peer peer = fleet.leader();
+        restart(peer, stopped -> stopped.start(ahead));
         Trial.requireEffect(
                 Await.within(MIN_READY, Duration.ofSeconds(1), () -> isAhead(peer)),
                 peer.name() + " does not report a wrong time");

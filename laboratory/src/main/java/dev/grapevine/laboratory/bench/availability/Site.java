@@ -1,16 +1,14 @@
 package dev.grapevine.laboratory.bench.availability;
 
 import com.google.common.net.InetAddresses;
-import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
-import dev.grapevine.crypto.generate.ChannelProfile;
-import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
-import dev.grapevine.laboratory.bench.ValidChains;
-import dev.grapevine.laboratory.bench.processes.Linux;
-import dev.grapevine.laboratory.bench.processes.Namespaces;
-import dev.grapevine.laboratory.bench.processes.Testbed;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Place;
+import dev.grapevine.laboratory.bench.rig.Testbed;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,15 +46,14 @@ final class Site implements AutoCloseable {
 
     Site(Path directory) throws IOException {
         namespaces = new Namespaces(PEERS);
-        chain = new ValidChains(directory, NetworkDescription.local(directory, 2, 2));
         orderers = Stream.of(201, 202, 203)
                 .map(namespaces::addHubAddress)
                 .map(InetAddress::getHostAddress)
                 .toList();
-        writeGenesis();
+        chain = generate(directory);
         for (int peer = 0; peer < PEERS; peer++) {
             Testbed.certify(
-                    keys(peer),
+                    chain.network().peer(organisation(peer), peer % 2),
                     host(peer),
                     Namespaces.address(FIRST_HOST + peer).getHostAddress(),
                     Namespaces.address(MOVED_HOST + peer).getHostAddress(),
@@ -68,19 +65,14 @@ final class Site implements AutoCloseable {
     }
 
     /** Every peer is an anchor peer. */
-    private void writeGenesis() throws IOException {
-        NetworkDescription network = chain.network()
+    private ValidChains generate(Path directory) throws IOException {
+        NetworkDescription network = NetworkDescription.local(directory, 2, 2)
                 .withOrderers(orderers.stream()
                         .map(host -> new Endpoint(host, ORDERER_LISTENER.port()))
                         .toArray(Endpoint[]::new))
                 .withAnchorPeers(1, endpoint(0), endpoint(1))
                 .withAnchorPeers(2, endpoint(2), endpoint(3));
-        network.generate();
-        ByteString certificate = Testbed.certify(network.orderer(), orderers.toArray(String[]::new));
-        ChannelProfile channel = network.profile(ValidChains.FIRST)
-                .withConsensusMetadata(Testbed.raft(network.ordering().endpoint(), certificate))
-                .withBatch(BATCH);
-        Files.write(chain.genesis(ValidChains.FIRST), GenesisBlock.of(channel).toByteArray());
+        return Testbed.generate(directory, network, List.of(), List.of(BATCH));
     }
 
     static int organisation(int peer) {
@@ -100,23 +92,27 @@ final class Site implements AutoCloseable {
         return new Endpoint(host(peer), PEER_PORT);
     }
 
-    MemberFiles keys(int peer) {
-        return chain.network().peer(organisation(peer), peer % 2);
+    static int index(Peer peer) {
+        return 2 * (peer.place().organisation() - 1) + peer.place().number();
     }
 
-    /** Returns a command that runs in a peer's network namespace, and in a mount namespace that makes it use this site's name server. */
-    List<String> command(int peer, List<String> program) {
-        return namespaces.inside(
-                peer,
-                Linux.prefixed(
-                        List.of(
-                                "unshare",
-                                "--mount",
-                                "sh",
-                                "-c",
-                                WITH_RESOLVER,
-                                chain.folder().toString()),
-                        Linux.mortal(program)));
+    /** Gives a peer's network namespace its first address. The place also has a mount namespace, in which the peer uses this site's name server. */
+    Place settle(int peer) {
+        namespaces.move(peer, FIRST_HOST + peer);
+        return namespaces
+                .place(peer, organisation(peer), peer % 2)
+                .within(List.of(
+                        "unshare",
+                        "--mount",
+                        "sh",
+                        "-c",
+                        WITH_RESOLVER,
+                        chain.folder().toString()));
+    }
+
+    /** Runs a tool in a peer's network namespace, and returns its output. */
+    String run(Peer peer, String... command) {
+        return Linux.run(namespaces.inside(index(peer), List.of(command)), "");
     }
 
     Namespaces namespaces() {

@@ -2,16 +2,18 @@ package dev.grapevine.laboratory.bench.availability;
 
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.demo.PeerStatus;
-import dev.grapevine.laboratory.bench.LoadChaincode;
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Testbed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** The event in which a follower misses large blocks and returns behind a slow link. It ends when the follower is level, or after a limit. */
-record SlowLink(Network network, Trial trial) {
+record SlowLink(Fleet fleet, Trial trial) {
     private static final int BLOCKS = 6;
     private static final long BITS_PER_SECOND = 4_000_000;
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -20,12 +22,12 @@ record SlowLink(Network network, Trial trial) {
     private static final Pattern THROTTLED = Pattern.compile("overlimits [1-9]");
 
     void catchUp() {
-        Peer leader = network.leader();
-        Peer follower = network.partner(leader);
+        Peer leader = fleet.leader();
+        Peer follower = fleet.partner(leader);
         trial.strike(follower.name());
         follower.process().stop();
-        List<Long> missed = writeLargeBlocks(leader.backend().gateway());
-        String link = network.site().namespaces().linkTo(follower.index());
+        List<Long> missed = writeLargeBlocks(new GatewayClient(leader.backend().connection(), Testbed.CHANNEL));
+        String link = fleet.site().namespaces().linkTo(Site.index(follower));
         tc("qdisc add dev " + link + " root tbf rate " + BITS_PER_SECOND + "bit burst 64k latency 100ms");
         try {
             follower.start();
@@ -71,7 +73,7 @@ record SlowLink(Network network, Trial trial) {
         trial.note(
                 "link_use_percent",
                 100.0 * received(missed, seen) * LoadChaincode.LARGE_BYTES * Byte.SIZE / (seconds * BITS_PER_SECOND));
-        if (network.isGossip()) {
+        if (fleet.isGossip()) {
             trial.note("led_while_behind", seen.stream().anyMatch(PeerStatus::leader));
         }
         if (caughtUp && Await.within(LIMIT, INTERVAL, () -> isLevel(follower))) {
@@ -81,7 +83,7 @@ record SlowLink(Network network, Trial trial) {
 
     /** Whether the follower also has the blocks that were ordered meanwhile, except for one that may be in flight. */
     private boolean isLevel(Peer follower) {
-        long height = network.partner(follower).status().map(PeerStatus::height).orElse(Long.MAX_VALUE);
+        long height = fleet.partner(follower).status().map(PeerStatus::height).orElse(Long.MAX_VALUE);
         return follower.status().filter(status -> status.height() + 1 >= height).isPresent();
     }
 

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.availability;
 
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.laboratory.bench.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

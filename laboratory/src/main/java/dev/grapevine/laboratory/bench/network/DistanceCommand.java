@@ -1,22 +1,20 @@
 package dev.grapevine.laboratory.bench.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
-import dev.grapevine.laboratory.bench.processes.Line;
-import dev.grapevine.laboratory.bench.processes.LineOptions;
-import dev.grapevine.laboratory.bench.processes.Mode;
-import dev.grapevine.laboratory.bench.processes.Report;
-import dev.grapevine.laboratory.bench.processes.RunOptions;
-import dev.grapevine.laboratory.bench.processes.Sites;
+import dev.grapevine.laboratory.bench.rig.Line;
+import dev.grapevine.laboratory.bench.rig.LineOptions;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.RunOptions;
+import dev.grapevine.laboratory.bench.rig.Testbed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,28 +71,26 @@ public final class DistanceCommand implements Callable<Integer> {
             throw new WrongUsage("--repeat must be at least 1");
         }
         return run.supervise(true, assignment -> {
-            Sites sites = new Sites(assignment, line, DistantPeers.PEERS, peer -> peer != DistantPeers.LEADER);
+            Testbed testbed = Testbed.create(
+                    assignment, Optional.of(line), DistantPeers.PEERS, peer -> peer != DistantPeers.LEADER);
             Map<String, DistanceReport> reports = new LinkedHashMap<>();
             for (int number = 1; number <= repeat; number++) {
                 for (Mode mode : chosen) {
                     output.remark("grapevine: " + mode + ": run " + number);
                     Path directory = assignment.directory().resolve(mode + "-" + number);
                     DistanceReport report = reports.computeIfAbsent(mode.toString(), first -> new DistanceReport());
-                    try (DistantPeers peers = new DistantPeers(directory, sites, mode, run)) {
-                        new DistanceRun(peers, sites.cable(), report).measure(parts);
+                    try (DistantPeers peers = new DistantPeers(directory, testbed, mode, run)) {
+                        new DistanceRun(peers, testbed.sites().orElseThrow().cable(), report).measure(parts);
                     } catch (CommandFailure e) {
                         report.note("failure", String.valueOf(e.getMessage()));
                     }
                 }
             }
-            Map<String, Object> report = new LinkedHashMap<>();
-            report.put("cores", Runtime.getRuntime().availableProcessors());
-            report.put("orderer", run.goOrderer() == null ? "development" : "Fabric");
-            report.put("line", sites.figures());
-            report.put("modes", Maps.transformValues(reports, DistanceReport::figures));
-            JsonNode json = Json.of(report);
-            output.print(json, DistanceReport.text(json));
-            return Report.failures(json);
+            return run.print(
+                    output,
+                    testbed.sites(),
+                    Map.of("modes", Maps.transformValues(reports, DistanceReport::figures)),
+                    DistanceReport::text);
         });
     }
 }

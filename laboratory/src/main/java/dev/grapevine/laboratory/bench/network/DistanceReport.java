@@ -3,7 +3,7 @@ package dev.grapevine.laboratory.bench.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.math.Quantiles;
-import dev.grapevine.laboratory.bench.processes.Report;
+import dev.grapevine.laboratory.bench.rig.Report;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -69,7 +69,7 @@ final class DistanceReport {
         List<String> lines = new ArrayList<>();
         lines.add("cores: %s, orderer: %s%s\n"
                 .formatted(report.path("cores"), report.path("orderer").asText(), Report.line(report)));
-        table.forEach(row -> lines.add(Report.aligned(row, table)));
+        lines.addAll(Report.aligned(table));
         report.path("modes").properties().stream()
                 .filter(mode -> mode.getValue().has("first_failure"))
                 .forEach(mode -> lines.add("\nThe first failed write of " + mode.getKey() + " was "

@@ -1,17 +1,17 @@
 package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.cli.client.Connection;
-import dev.grapevine.laboratory.bench.LoadChaincode;
-import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.laboratory.bench.network.DistanceReport.Figure;
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.CommitStream;
-import dev.grapevine.laboratory.bench.processes.Commits;
-import dev.grapevine.laboratory.bench.processes.Deployment;
-import dev.grapevine.laboratory.bench.processes.LongLine;
-import dev.grapevine.laboratory.bench.processes.Namespaces;
-import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.Endpoint;
+import dev.grapevine.laboratory.bench.rig.AsyncGateway;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Commits;
+import dev.grapevine.laboratory.bench.rig.Load;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.LongLine;
+import dev.grapevine.laboratory.bench.rig.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Network;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,6 @@ final class DistanceRun {
     /** Handshakes and heartbeats stay below this size, so more bytes on the line are part of a block. */
     private static final int CHATTER_BYTES = 100_000;
 
-    private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration QUIET = Duration.ofSeconds(1);
 
     private final DistantPeers peers;
@@ -72,13 +71,13 @@ final class DistanceRun {
         if (parts.stream().allMatch(Part.ORDERER::equals)) {
             return;
         }
-        GatewayPeer leader = peers.start(DistantPeers.LEADER);
-        GatewayPeer follower = peers.start(DistantPeers.FOLLOWER);
-        peers.join(leader, LIVE_CHANNEL);
-        peers.join(follower, LIVE_CHANNEL);
-        peers.join(follower, 0);
+        Peer leader = peers.start(DistantPeers.LEADER);
+        Peer follower = peers.start(DistantPeers.FOLLOWER);
+        leader.join(ValidChains.channel(LIVE_CHANNEL));
+        follower.join(ValidChains.channel(LIVE_CHANNEL));
+        follower.join(ValidChains.FIRST);
         if (parts.contains(Part.PEER)) {
-            peers.join(leader, BACKLOG_CHANNEL);
+            leader.join(ValidChains.channel(BACKLOG_CHANNEL));
             commits(leader, BACKLOG_CHANNEL, () -> {});
             long before = line.bytesOut();
             report.add(Figure.PEER_MB_PER_S, catchUp(follower, BACKLOG_CHANNEL, backlog));
@@ -104,32 +103,31 @@ final class DistanceRun {
     }
 
     private void fromOrderer(long backlog) {
-        GatewayPeer lone = peers.start(DistantPeers.LONE);
+        Peer lone = peers.start(DistantPeers.LONE);
         long last = fill(DistantPeers.LAST_CHANNEL);
         report.add(Figure.FIRST_CHANNEL_MB_PER_S, catchUp(lone, BACKLOG_CHANNEL, backlog));
         for (int idle = BACKLOG_CHANNEL + 1; idle < DistantPeers.LAST_CHANNEL; idle++) {
-            peers.join(lone, idle);
+            lone.join(ValidChains.channel(idle));
         }
         report.add(Figure.TENTH_CHANNEL_MB_PER_S, catchUp(lone, DistantPeers.LAST_CHANNEL, last));
         lone.process().stop();
     }
 
     /** Joins a channel, and returns the MB/s from the arrival of the first block's beginning to the last commit. */
-    private double catchUp(GatewayPeer peer, int channel, long bytes) {
+    private double catchUp(Peer peer, int channel, long bytes) {
         long before = bytesOnceQuiet();
         CompletableFuture<Long> start = CompletableFuture.supplyAsync(() -> {
             Await.until("no block has crossed the line", () -> line.bytesOut() - before > CHATTER_BYTES);
             return System.nanoTime();
         });
-        peers.join(peer, channel);
+        peer.join(ValidChains.channel(channel));
         return 1e3 * bytes / (commits(peer, channel, () -> {}).nanoTimeOf(HEIGHT - 1) - start.join());
     }
 
-    private void lag(GatewayPeer leader, GatewayPeer follower) {
+    private void lag(Peer leader, Peer follower) {
         leader.awaitMember(ValidChains.channel(LIVE_CHANNEL));
         List<Envelope> transactions = peers.prepare(LIVE_CHANNEL, BLOCKS);
-        Commits near = new Commits(leader.process().name(), 1);
-        try (CommitStream stream = watch(leader, LIVE_CHANNEL, near)) {
+        try (Commits near = watch(leader, LIVE_CHANNEL)) {
             long before = bytesOnceQuiet();
             Commits far = commits(follower, LIVE_CHANNEL, () -> peers.order(transactions, BLOCK_INTERVAL));
             Await.until("the leader lacks blocks", () -> near.height() == HEIGHT);
@@ -143,19 +141,17 @@ final class DistanceRun {
     }
 
     /** Runs an action once a peer has the chaincode's definition, and returns the peer's commits when it has all blocks. */
-    private static Commits commits(GatewayPeer peer, int channel, Runnable action) {
-        Commits commits = new Commits(peer.process().name(), 1);
-        try (CommitStream stream = watch(peer, channel, commits)) {
-            Await.until(peer.process().name() + " has committed no block", () -> commits.height() >= FIRST_BLOCK);
+    private static Commits commits(Peer peer, int channel, Runnable action) {
+        try (Commits commits = watch(peer, channel)) {
+            peer.await("has committed no block", Await.INTERVAL, () -> commits.height() >= FIRST_BLOCK);
             action.run();
-            Await.until(peer.process().name() + " lacks blocks", () -> commits.height() == HEIGHT);
+            peer.await("lacks blocks", Await.INTERVAL, () -> commits.height() == HEIGHT);
+            return commits;
         }
-        return commits;
     }
 
-    private static CommitStream watch(GatewayPeer peer, int channel, Commits commits) {
-        return CommitStream.open(
-                peer.connect("User1"), ValidChains.channel(channel).name(), commits);
+    private static Commits watch(Peer peer, int channel) {
+        return new Commits(peer.name(), 1).follow(peer.client(), ValidChains.channel(channel));
     }
 
     /** Copies of a block may still be on their way when the peer has committed it. */
@@ -169,19 +165,17 @@ final class DistanceRun {
     }
 
     /** Only the leader has the chaincode, so each endorsement needs the follower's acknowledgement of one push. */
-    private void pushes(GatewayPeer leader) throws IOException {
-        try (LoadChaincode chaincode = new LoadChaincode(
-                        new LoadChaincode.Writes(0, 0, PUSH_BYTES), new Endpoint(Namespaces.HUB, Ports.free()));
-                Connection client = leader.connect("User1")) {
-            Deployment deployment = new Deployment(peers.chain(), chaincode);
-            deployment.join(leader::connectAsAdmin);
-            deployment.define(List.of(leader::connectAsAdmin), 1);
-            AsyncGateway gateway = new AsyncGateway(client, leader.mspId());
-            awaitWrite(gateway);
-            Load load = new Load(Workload.PRIVATE, List.of(gateway), new AtomicLong(), PUSHES, PUSHES);
+    private void pushes(Peer leader) throws IOException {
+        peers.network().serve(new LoadChaincode.Writes(0, 0, PUSH_BYTES), Namespaces.HUB);
+        peers.network().enter(leader);
+        peers.network().define(1, 1);
+        try (Connection client = leader.client()) {
+            List<AsyncGateway> gateway = List.of(new AsyncGateway(client, leader.mspId()));
+            Network.awaitService(Workload.PRIVATE, gateway, List.of(leader));
+            Load load = new Load(Workload.PRIVATE, gateway, new AtomicLong(), PUSHES, PUSHES);
             load.offer(PUSHES_PER_SECOND, PUSHES);
             long end = System.nanoTime();
-            awaitWrite(gateway);
+            Network.awaitService(Workload.PRIVATE, gateway, List.of(leader));
             report.add(Figure.RECOVERY_S, (System.nanoTime() - end) / 1e9);
             load.close();
             report.add(Figure.PUSHES_FAILED, load.failures().failures());
@@ -189,15 +183,5 @@ final class DistanceRun {
                 report.note("first_failure", load.failures().firstFailure());
             }
         }
-    }
-
-    private static void awaitWrite(AsyncGateway gateway) {
-        Await.until(
-                "no private write is committed",
-                POLL,
-                () -> Workload.PRIVATE
-                        .start(gateway, 0)
-                        .handle((done, failure) -> failure == null)
-                        .join());
     }
 }

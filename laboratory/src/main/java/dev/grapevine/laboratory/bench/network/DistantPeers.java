@@ -1,32 +1,23 @@
 package dev.grapevine.laboratory.bench.network;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
-import dev.grapevine.cli.client.PeerClient;
-import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.cli.console.Input;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
-import dev.grapevine.crypto.generate.GenesisBlock;
-import dev.grapevine.crypto.network.NetworkDescription;
-import dev.grapevine.laboratory.bench.MeasuredPeer;
-import dev.grapevine.laboratory.bench.ValidChains;
-import dev.grapevine.laboratory.bench.processes.Await;
-import dev.grapevine.laboratory.bench.processes.Mode;
-import dev.grapevine.laboratory.bench.processes.Orderers;
-import dev.grapevine.laboratory.bench.processes.RunOptions;
-import dev.grapevine.laboratory.bench.processes.Sites;
-import dev.grapevine.laboratory.bench.processes.Testbed;
-import dev.grapevine.laboratory.bench.processes.Traffic;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Network;
+import dev.grapevine.laboratory.bench.rig.Orderers;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Place;
+import dev.grapevine.laboratory.bench.rig.RunOptions;
+import dev.grapevine.laboratory.bench.rig.Testbed;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.ledger.compose.DefinedChaincode;
-import dev.grapevine.node.server.Ports;
-import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -47,70 +38,47 @@ final class DistantPeers implements AutoCloseable {
     private static final int VALUE_BYTES = 100_000;
 
     private final ValidChains chain;
-    private final List<GatewayPeer> peers = new ArrayList<>();
-    private final Orderers.Running orderer;
+    private final Network network;
     private final Connection broadcasts;
 
     /** Starts the orderer, but no peer. */
-    DistantPeers(Path directory, Sites sites, Mode mode, RunOptions programs) throws IOException {
-        Endpoint ordering = new Endpoint(Sites.ORDERER, Ports.free());
-        Path keys = directory.resolve("keys");
-        NetworkDescription network = NetworkDescription.local(keys, 1, PEERS).withOrderers(ordering);
-        network.generate();
-        chain = new ValidChains(keys, network);
-        ByteString raft = Testbed.raft(ordering, Testbed.certify(network.orderer(), ordering.host()));
-        for (int number = 0; number <= LAST_CHANNEL; number++) {
-            ChannelId channel = ValidChains.channel(number);
-            var profile = network.profile(channel)
-                    .withConsensusMetadata(raft)
-                    .withBatch(number == 0 ? Consortium.BATCH : SINGLE);
-            Files.write(chain.genesis(channel), GenesisBlock.of(profile).toByteArray());
-        }
+    DistantPeers(Path directory, Testbed testbed, Mode mode, RunOptions programs) throws IOException {
+        List<Place> places = new ArrayList<>();
         for (int peer = 0; peer < PEERS; peer++) {
-            MeasuredPeer.Place bootstrap = sites.namespaces().place(peer == FOLLOWER ? LEADER : peer);
+            places.add(testbed.place(peer, 1, peer));
+        }
+        List<BatchLimits> channels = new ArrayList<>(List.of(Testbed.GATEWAY_BATCH));
+        channels.addAll(Collections.nCopies(LAST_CHANNEL, SINGLE));
+        Path keys = directory.resolve("keys");
+        chain = Testbed.generate(keys, testbed.describe(keys, 1, PEERS), places, channels);
+        network = new Network(chain, directory, programs.goOrderer());
+        for (int peer = 0; peer < PEERS; peer++) {
             Map<String, String> settings = Map.of(
                     "CORE_PEER_GOSSIP_BOOTSTRAP",
-                    bootstrap.host() + ":" + bootstrap.port(),
+                    places.get(peer == FOLLOWER ? LEADER : peer).endpoint().toString(),
                     "CORE_PEER_GOSSIP_USELEADERELECTION",
                     "false",
                     "CORE_PEER_GOSSIP_ORGLEADER",
                     String.valueOf(peer != FOLLOWER));
-            peers.add(new GatewayPeer(
-                    chain,
-                    1,
-                    sites.namespaces().place(peer),
-                    sites.namespaces().inside(peer, List.of()),
-                    mode,
-                    programs.goPeer(),
-                    settings));
+            network.addQuietGateway(places.get(peer), programs.program(mode), settings);
         }
-        orderer = Orderers.start(programs.goOrderer(), chain, ordering, directory.resolve("orderer"));
-        broadcasts = Connection.open(
-                ordering.toString(),
-                chain.user("User1"),
-                new TlsFiles(network.orderer().tlsCa(), null, null));
+        broadcasts = chain.connectToOrderer("User1");
     }
 
-    ValidChains chain() {
-        return chain;
+    Network network() {
+        return network;
     }
 
-    GatewayPeer start(int peer) {
-        peers.get(peer).process().start();
-        return peers.get(peer);
-    }
-
-    void join(GatewayPeer peer, int channel) {
-        peer.awaitPort();
-        try (Connection admin = peer.connectAsAdmin()) {
-            new PeerClient(admin).join(Input.read(chain.genesis(ValidChains.channel(channel))));
-        }
+    Peer start(int number) {
+        Peer peer = network.peers().get(number);
+        peer.start();
+        return peer;
     }
 
     /** Has the chaincode's definition ordered, and returns transactions of 2 MB with random values for the next blocks. */
     List<Envelope> prepare(int channel, int blocks) {
         DefinedChaincode chaincode = chain.chaincode(ValidChains.channel(channel), chain.user("User1"));
-        Traffic.orderFirst(broadcasts, chaincode.definition());
+        Orderers.orderFirst(broadcasts, chaincode.definition());
         return Stream.generate(() -> ValidChains.transaction(chaincode, VALUES, VALUE_BYTES))
                 .limit(blocks)
                 .toList();
@@ -130,8 +98,7 @@ final class DistantPeers implements AutoCloseable {
 
     @Override
     public void close() {
-        peers.forEach(peer -> peer.process().stop());
         broadcasts.close();
-        orderer.close();
+        network.close();
     }
 }

@@ -1,23 +1,19 @@
 package dev.grapevine.laboratory.bench.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
-import dev.grapevine.laboratory.bench.processes.Line;
-import dev.grapevine.laboratory.bench.processes.LineOptions;
-import dev.grapevine.laboratory.bench.processes.Mode;
-import dev.grapevine.laboratory.bench.processes.Report;
-import dev.grapevine.laboratory.bench.processes.RunOptions;
-import dev.grapevine.laboratory.bench.processes.Sites;
+import dev.grapevine.laboratory.bench.rig.Line;
+import dev.grapevine.laboratory.bench.rig.LineOptions;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Report;
+import dev.grapevine.laboratory.bench.rig.RunOptions;
+import dev.grapevine.laboratory.bench.rig.Sites;
+import dev.grapevine.laboratory.bench.rig.Testbed;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,40 +58,24 @@ public final class NetworkCommand implements Callable<Integer> {
                     "a Go peer would need CouchDB for the workload 'scans'; name a Grapevine mode with --modes");
         }
         return run.supervise(line.isPresent(), assignment -> {
-            Optional<Sites> sites = Optional.empty();
-            if (line.isPresent()) {
-                sites = Optional.of(new Sites(assignment, line.get(), schedule.peers(), this::isFar));
-            }
-            Map<String, Object> results = new LinkedHashMap<>();
-            for (Mode mode : chosen) {
-                results.put(
-                        mode.toString(), measure(mode, assignment.directory().resolve(mode.toString()), sites));
-            }
-            Map<String, Object> fields = new TreeMap<>(Map.of(
-                    "cores",
-                    Runtime.getRuntime().availableProcessors(),
-                    "orderer",
-                    run.goOrderer() == null ? "development" : "Fabric",
-                    "modes",
-                    results));
-            sites.ifPresent(each -> fields.put("line", each.figures()));
-            JsonNode report = Json.of(fields);
-            output.print(report, NetworkReport.text(report));
-            return Report.failures(report);
+            Testbed testbed = Testbed.create(assignment, line, schedule.peers(), this::isFar);
+            Map<String, Object> results = Report.ofModes(chosen, (mode, figures) -> {
+                Path directory = assignment.directory().resolve(mode.toString());
+                try (Consortium consortium = new Consortium(directory, testbed, mode, run, schedule)) {
+                    new Phases(
+                                    consortium,
+                                    mode,
+                                    schedule,
+                                    figures,
+                                    text -> output.remark("grapevine: " + mode + ": " + text))
+                            .run();
+                }
+            });
+            return run.print(output, testbed.sites(), Map.of("modes", results), NetworkReport::text);
         });
     }
 
     private boolean isFar(int peer) {
         return peer % schedule.organisations >= Sites.near(schedule.organisations);
-    }
-
-    private Map<String, Object> measure(Mode mode, Path directory, Optional<Sites> sites) throws IOException {
-        Map<String, Object> results = new LinkedHashMap<>();
-        try (Consortium network = new Consortium(directory, mode, run, schedule, sites.map(Sites::namespaces))) {
-            new Phases(network, schedule, results, text -> output.remark("grapevine: " + mode + ": " + text)).run();
-        } catch (CommandFailure e) {
-            results.put("failure", String.valueOf(e.getMessage()));
-        }
-        return results;
     }
 }

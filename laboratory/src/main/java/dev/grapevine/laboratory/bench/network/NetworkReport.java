@@ -1,7 +1,8 @@
 package dev.grapevine.laboratory.bench.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.laboratory.bench.processes.Report;
+import dev.grapevine.laboratory.bench.rig.Report;
+import dev.grapevine.laboratory.bench.rig.Report.Figure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,19 +11,17 @@ import java.util.stream.Stream;
 
 /** Formats the report as a table for each mode, with a row for each phase. */
 final class NetworkReport {
-    private record Column(String label, String field, int decimals) {}
-
-    private static final List<Column> COLUMNS = List.of(
-            new Column("per s", "per_s", 0),
-            new Column("p50 ms", "p50_ms", 0),
-            new Column("p99 ms", "p99_ms", 0),
-            new Column("failed", "failed", 0),
-            new Column("peer 1", "peer1_cpu_ms", 2),
-            new Column("peer 2", "peer2_cpu_ms", 2),
-            new Column("orderer", "orderer_cpu_ms", 2),
-            new Column("clients", "clients_cpu_ms", 2),
-            new Column("busy cores", "busy_cores", 2),
-            new Column("MiB per peer", "anonymous_mib", 0));
+    private static final List<Figure> COLUMNS = List.of(
+            new Figure("per s", "per_s", 0),
+            new Figure("p50 ms", "p50_ms", 0),
+            new Figure("p99 ms", "p99_ms", 0),
+            new Figure("failed", "failed", 0),
+            new Figure("peer 1", "peer1_cpu_ms", 2),
+            new Figure("peer 2", "peer2_cpu_ms", 2),
+            new Figure("orderer", "orderer_cpu_ms", 2),
+            new Figure("clients", "clients_cpu_ms", 2),
+            new Figure("busy cores", "busy_cores", 2),
+            new Figure("MiB per peer", "anonymous_mib", 0));
 
     private static final int LIMIT_MILLIS = 2000;
 
@@ -37,7 +36,7 @@ final class NetworkReport {
     }
 
     private static List<String> lines(String mode, JsonNode results) {
-        List<List<String>> table = new ArrayList<>(List.of(row(mode, Column::label)));
+        List<List<String>> table = new ArrayList<>(List.of(row(mode, Figure::label)));
         List<String> notes = new ArrayList<>();
         for (Map.Entry<String, JsonNode> phase : results.properties()) {
             JsonNode figures = phase.getValue();
@@ -74,17 +73,17 @@ final class NetworkReport {
             notes.add("The first commit came " + Report.cell(results.path("restart_s"), 1) + " s after the restart.");
         }
         List<String> lines = new ArrayList<>(List.of(""));
-        table.forEach(row -> lines.add(Report.aligned(row, table)));
+        lines.addAll(Report.aligned(table));
         lines.addAll(notes);
         return lines;
     }
 
-    private static String cell(JsonNode figures, Column column) {
-        String cell = Report.cell(figures.path(column.field()), column.decimals());
+    private static String cell(JsonNode figures, Figure column) {
+        String cell = column.cell(figures);
         return column.field().equals("per_s") && !figures.path("counts").asBoolean() ? "(" + cell + ")" : cell;
     }
 
-    private static List<String> row(String first, Function<Column, String> cell) {
+    private static List<String> row(String first, Function<Figure, String> cell) {
         return Stream.concat(Stream.of(first), COLUMNS.stream().map(cell)).toList();
     }
 }

@@ -1,7 +1,13 @@
 package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.laboratory.bench.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.AsyncGateway;
+import dev.grapevine.laboratory.bench.rig.Load;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Network;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Tally;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -22,7 +28,9 @@ final class Phases {
     /** These endorsements show the gateway that an organisation hangs. */
     private static final int FIRST_STALLS = 20;
 
-    private final Consortium network;
+    private final Consortium consortium;
+    private final Network network;
+    private final Mode mode;
     private final Schedule schedule;
     private final Consumer<String> progress;
     private final AtomicLong turns = new AtomicLong();
@@ -32,17 +40,24 @@ final class Phases {
     private final Map<Workload, Integer> clients = new EnumMap<>(Workload.class);
 
     /** @param results takes the figures of each phase when it ends, so that a later failure does not lose them */
-    Phases(Consortium network, Schedule schedule, Map<String, Object> results, Consumer<String> progress) {
-        this.network = network;
+    Phases(
+            Consortium consortium,
+            Mode mode,
+            Schedule schedule,
+            Map<String, Object> results,
+            Consumer<String> progress) {
+        this.consortium = consortium;
+        this.network = consortium.network();
+        this.mode = mode;
         this.schedule = schedule;
         this.results = results;
         this.progress = progress;
     }
 
     void run() {
-        network.deploy();
+        consortium.deploy();
         schedule.workloads.forEach(
-                workload -> workload.prepare(network.gateways().get(0)));
+                workload -> workload.prepare(consortium.gateways().get(0)));
         network.awaitAgreement();
         Workload first = schedule.workloads.get(0);
         if (schedule.rollingRestart) {
@@ -103,9 +118,9 @@ final class Phases {
         boolean isLarge = kind == Listeners.Kind.LARGE;
         Load load = paced(
                 (gateway, turn) -> gateway.transact(isLarge ? LoadChaincode.LARGE : LoadChaincode.PUBLIC),
-                network.gateways());
+                consortium.gateways());
         long first = commitEvent();
-        try (Listeners listeners = new Listeners(network.firstPeer(), schedule.listeners, load.failures())) {
+        try (Listeners listeners = new Listeners(network.peers().getFirst(), schedule.listeners, load.failures())) {
             listeners.follow(kind, first);
             listeners.awaitBlocks(1);
             measure("listeners-" + kind, load, () -> {
@@ -120,9 +135,9 @@ final class Phases {
     private void measureReplays() {
         Load load = paced(
                 (gateway, turn) -> gateway.evaluate(false, LoadChaincode.READ, "asset"),
-                network.gateways().subList(0, 1));
+                consortium.gateways().subList(0, 1));
         long last = commitEvent();
-        try (Listeners listeners = new Listeners(network.firstPeer(), schedule.replays, load.failures())) {
+        try (Listeners listeners = new Listeners(network.peers().getFirst(), schedule.replays, load.failures())) {
             listeners.replayUpTo(last);
             Map<String, Object> figures = figures("replays", load, () -> offerAndWait(load));
             figures.put("replays", listeners.finishedReplays());
@@ -132,7 +147,7 @@ final class Phases {
 
     /** The organisation does not recover, so this phase is the last. */
     private void measureHanging() {
-        List<AsyncGateway> gateways = network.gateways();
+        List<AsyncGateway> gateways = consortium.gateways();
         Load.Turn endorsement = (gateway, turn) -> gateway.endorse(LoadChaincode.PUBLIC);
         Load healthy = paced(endorsement, gateways.subList(0, 1));
         measure("endorsements", healthy, () -> offerAndWait(healthy));
@@ -153,13 +168,13 @@ final class Phases {
     private long commitEvent() {
         once(
                 (gateway, turn) -> gateway.transact(LoadChaincode.PUBLIC),
-                network.gateways().get(0));
+                consortium.gateways().get(0));
         return height() - 1;
     }
 
     private long height() {
         network.awaitAgreement();
-        return network.firstPeer().chain().getHeight();
+        return network.peers().getFirst().info().getHeight();
     }
 
     private static void once(Load.Turn turn, AsyncGateway gateway) {
@@ -177,9 +192,9 @@ final class Phases {
     /** The peers are never saturated here, because their memory would show it. */
     private void measureOrdinaryLoad() {
         progress.accept("warming up");
-        network.peers().forEach(GatewayPeer::awaitWarmUp);
+        network.peers().forEach(Peer::awaitWarmUp);
         int earlier = (int) Math.round(schedule.rate * schedule.warmUpTime.toMillis() / 1e3);
-        Load ageing = paced(Workload.ASSETS, network.gateways());
+        Load ageing = paced(Workload.ASSETS, consortium.gateways());
         ageing.offer(schedule.rate, earlier);
         ageing.close();
         network.awaitAgreement();
@@ -189,7 +204,7 @@ final class Phases {
                         endorsements::succeeded,
                         LoadChaincode.UPDATE,
                         UUID.randomUUID().toString()),
-                network.gateways());
+                consortium.gateways());
         Map<String, Object> figures = figures("ordinary", load, () -> {
             Tally tally = load.offer(ORDINARY_RATE, schedule.duration);
             load.close();
@@ -202,25 +217,24 @@ final class Phases {
     private void measureRollingRestart(Workload workload) {
         progress.accept("warming up");
         apply(workload, load -> load.saturate(schedule.warmUpTime));
-        try (RollingRestart restart = new RollingRestart(network.peers())) {
-            Load.Turn balanced = (any, turn) -> workload.start(restart.gateway(turn), turn);
-            Load steady = paced(balanced, network.gateways());
-            measure("steady", steady, () -> offerAndWait(steady));
-            progress.accept("measuring rolling-restart");
-            results.put("rolling-restart", restart.run(paced(balanced, network.gateways()), schedule));
-        }
+        RollingRestart restart = new RollingRestart(network.peers(), mode);
+        Load.Turn balanced = (any, turn) -> workload.start(restart.gateway(turn), turn);
+        Load steady = paced(balanced, consortium.gateways());
+        measure("steady", steady, () -> offerAndWait(steady));
+        progress.accept("measuring rolling-restart");
+        results.put("rolling-restart", restart.run(paced(balanced, consortium.gateways()), schedule));
         network.awaitAgreement();
     }
 
     private void measureFirstRestart(Workload workload) {
         // The clients' own code must be compiled by then.
         apply(workload, load -> load.saturate(schedule.duration));
-        results.put("restart_s", network.restart().toMillis() / 1e3);
+        results.put("restart_s", consortium.restart().toMillis() / 1e3);
         apply(workload, load -> measure("cold-steady", load, () -> load.offer(schedule.rate, schedule.coldTime)));
     }
 
     private void measureSecondRestart(Workload workload) {
-        network.restart();
+        consortium.restart();
         clients.clear();
         apply(workload, load -> measure("cold", load, () -> load.saturate(schedule.coldTime)));
     }
@@ -228,7 +242,7 @@ final class Phases {
     private void apply(Workload workload, Consumer<Load> use) {
         try (Load load = new Load(
                 workload,
-                network.gateways(),
+                consortium.gateways(),
                 turns,
                 clients.getOrDefault(workload, Load.FIRST_CLIENTS),
                 schedule.clients)) {

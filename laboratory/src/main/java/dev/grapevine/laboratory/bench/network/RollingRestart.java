@@ -1,7 +1,11 @@
 package dev.grapevine.laboratory.bench.network;
 
-import dev.grapevine.laboratory.bench.availability.Backend;
-import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.rig.AsyncGateway;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Load;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Tally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,29 +14,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Restarts the peers one after another, behind a load balancer for the two peers of each organisation. */
-final class RollingRestart implements AutoCloseable {
-    private final List<Member> members = new ArrayList<>();
+final class RollingRestart {
+    private final List<Peer> peers;
+    private final List<AsyncGateway> gateways;
 
-    private record Member(GatewayPeer peer, AsyncGateway gateway, Backend backend) {}
-
-    RollingRestart(List<GatewayPeer> peers) {
-        for (GatewayPeer peer : peers) {
-            AsyncGateway gateway = new AsyncGateway(
-                    peer.connect("User1"),
-                    peers.get((members.size() + 1) % peers.size()).mspId());
-            members.add(new Member(peer, gateway, new Backend(gateway.connection(), peer.readiness())));
+    RollingRestart(List<Peer> peers, Mode mode) {
+        this.peers = peers;
+        this.gateways = AsyncGateway.atEach(peers);
+        for (int index = 0; index < peers.size(); index++) {
+            peers.get(index).balance(gateways.get(index).connection(), mode);
         }
-        members.forEach(RollingRestart::awaitReady);
+        peers.forEach(Peer::awaitReady);
     }
 
     /** The peers take turns, and one that has failed its last probe leaves its turn to its sibling. */
     AsyncGateway gateway(long turn) {
-        return member(member(turn).backend().isReady() ? turn : turn + members.size() / 2)
-                .gateway();
-    }
-
-    private Member member(long turn) {
-        return members.get((int) (turn % members.size()));
+        boolean isReady = peers.get((int) (turn % peers.size())).backend().isReady();
+        return gateways.get((int) ((isReady ? turn : turn + peers.size() / 2) % peers.size()));
     }
 
     /** Returns the figures of the load. The calling thread starts the peers, because they end with the thread that has started them. */
@@ -44,10 +42,10 @@ final class RollingRestart implements AutoCloseable {
         List<Double> readyAt = new ArrayList<>();
         List<Double> restarts = new ArrayList<>();
         try {
-            for (Member member : members) {
+            for (Peer peer : peers) {
                 long stopped = System.nanoTime();
                 long next = stopped + schedule.duration.toNanos();
-                restart(member);
+                restart(peer);
                 restarts.add((System.nanoTime() - stopped) / 1e9);
                 readyAt.add((System.nanoTime() - start) / 1e9);
                 Await.moment(next);
@@ -65,22 +63,10 @@ final class RollingRestart implements AutoCloseable {
         return figures;
     }
 
-    private static void restart(Member member) {
-        member.peer().process().stop();
-        Await.until("a stopped peer passes its probe", () -> !member.backend().isReady());
-        member.peer().process().start();
-        awaitReady(member);
-    }
-
-    private static void awaitReady(Member member) {
-        Await.until(member.peer().process().name() + " is not ready", () -> {
-            member.peer().requireAlive();
-            return member.backend().isReady();
-        });
-    }
-
-    @Override
-    public void close() {
-        members.forEach(member -> member.backend().close());
+    private static void restart(Peer peer) {
+        peer.process().stop();
+        Await.until("a stopped peer passes its probe", () -> !peer.backend().isReady());
+        peer.start();
+        peer.awaitReady();
     }
 }

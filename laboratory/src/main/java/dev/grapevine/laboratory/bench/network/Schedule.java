@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.cli.console.WrongUsage;
-import dev.grapevine.laboratory.bench.MeasuredPeer;
+import dev.grapevine.laboratory.bench.rig.Place;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -130,13 +130,13 @@ final class Schedule {
     }
 
     /** Both kinds of peer get the gateway's limit of Fabric's sample file, and room for the event streams. */
-    Map<String, String> variables(MeasuredPeer.Place bootstrap) {
+    Map<String, String> variables(Place bootstrap) {
         String limit = "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE";
         return Map.of(
                 limit,
                 System.getenv().getOrDefault(limit, String.valueOf(500 + Math.max(listeners, replays))),
                 "CORE_PEER_GOSSIP_BOOTSTRAP",
-                bootstrap.host() + ":" + bootstrap.port(),
+                bootstrap.endpoint().toString(),
                 "CORE_LEDGER_STATE_STATEDATABASE",
                 needsRichQueries() ? "CouchDB" : "goleveldb");
     }

@@ -1,7 +1,9 @@
 package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.laboratory.bench.LoadChaincode;
+import dev.grapevine.laboratory.bench.rig.AsyncGateway;
+import dev.grapevine.laboratory.bench.rig.Load;
+import dev.grapevine.laboratory.bench.rig.LoadChaincode;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,14 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Network;
+import dev.grapevine.laboratory.bench.rig.Place;
+import dev.grapevine.laboratory.bench.rig.Report;
+import dev.grapevine.laboratory.bench.rig.RunOptions;
+import dev.grapevine.laboratory.bench.rig.Supervisor;
+import dev.grapevine.laboratory.bench.rig.Testbed;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,56 +16,45 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Measures the modes one after the other, each with a new orderer and new peers. */
 final class Driver {
     private static final int REHEARSAL_BLOCKS = 300;
+    private static final int MAX_BLOCK_BYTES = 10 << 20;
+    /** Only the chaincode's definition waits for this timeout. Every other block is cut by its number of transactions. */
+    private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(2);
 
     private final Plan plan;
-    private final Path directory;
-    private final @Nullable String goPeer;
-    private final @Nullable String goOrderer;
-    private final Consumer<String> remarks;
-    private final long start = System.nanoTime();
     private final Testbed testbed;
+    private final Path directory;
+    private final RunOptions programs;
+    private final Consumer<String> progress;
+    private final List<Place> places = new ArrayList<>();
+    private final ValidChains chain;
     private final Workload workload;
 
-    Driver(
-            Plan plan,
-            Optional<Line> line,
-            Supervisor.Assignment assignment,
-            @Nullable String goPeer,
-            @Nullable String goOrderer,
-            Consumer<String> remarks)
+    Driver(Plan plan, Testbed testbed, Path directory, RunOptions programs, Consumer<String> progress)
             throws IOException {
         this.plan = plan;
-        this.directory = assignment.directory();
-        this.goPeer = goPeer;
-        this.goOrderer = goOrderer;
-        this.remarks = remarks;
-        this.testbed = Testbed.create(directory.resolve("keys"), plan, assignment, line);
-        this.workload = new Workload(testbed.chain(), plan.transactions);
+        this.testbed = testbed;
+        this.directory = directory;
+        this.programs = programs;
+        this.progress = progress;
+        for (int peer = 0; peer < plan.peers; peer++) {
+            places.add(testbed.place(peer, 1, peer));
+        }
+        Path keys = directory.resolve("keys");
+        BatchLimits batch = new BatchLimits(plan.transactions, MAX_BLOCK_BYTES, MAX_BLOCK_BYTES, BATCH_TIMEOUT);
+        this.chain = Testbed.generate(keys, testbed.describe(keys, 2, plan.peers), places, List.of(batch));
+        this.workload = new Workload(chain, plan.transactions);
     }
 
-    /** Returns the report. A mode that fails has a {@code failure} beside the figures of its completed phases. */
+    /** Returns the fields of the report. */
     Map<String, Object> run(List<Mode> modes) throws IOException {
-        progress("signing the transactions");
+        progress.accept("signing the transactions");
         workload.prepare(Workload.FIRST_BLOCK + plan.blocks());
         rehearse();
-        Map<String, Object> results = new LinkedHashMap<>();
-        for (Mode mode : modes) {
-            Map<String, Object> figures = new LinkedHashMap<>();
-            results.put(mode.toString(), figures);
-            try {
-                measure(mode, figures);
-            } catch (CommandFailure e) {
-                figures.put("failure", String.valueOf(e.getMessage()));
-            }
-        }
-        progress("done");
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("peers", plan.peers);
         report.put("transactions_per_block", plan.transactions);
@@ -65,20 +62,17 @@ final class Driver {
         report.put("cold_blocks", plan.cold);
         report.put("warm_up_blocks", plan.warmUp);
         report.put("warm_blocks", plan.warm);
-        report.put("cores", Runtime.getRuntime().availableProcessors());
-        report.put("orderer", goOrderer == null ? "development" : "Fabric");
         report.put("network", testbed.namespaces().isPresent() ? "namespaces" : "loopback");
-        testbed.sites().ifPresent(sites -> report.put("line", sites.figures()));
-        report.put("modes", results);
+        report.put("modes", Report.ofModes(modes, this::measure));
         report.put("notes", notes(modes));
+        progress.accept("done");
         return report;
     }
 
     /** Compiles the driver's own code, which would otherwise slow the cold blocks of the first mode alone. */
     private void rehearse() throws IOException {
-        try (Orderers.Running orderer = Orderers.start(
-                        null, testbed.chain(), testbed.chain().endpoint(), directory.resolve("rehearsal"));
-                Traffic traffic = new Traffic(testbed.chain(), workload, plan.rate)) {
+        try (Network orderer = new Network(chain, directory.resolve("rehearsal"), null);
+                Traffic traffic = new Traffic(chain, workload, plan.rate)) {
             for (int block = 0; block < Math.min(REHEARSAL_BLOCKS, plan.blocks()); block++) {
                 traffic.send();
                 traffic.finish();
@@ -89,15 +83,13 @@ final class Driver {
     }
 
     private void measure(Mode mode, Map<String, Object> figures) throws IOException {
-        Path own = directory.resolve(mode.toString());
-        Consumer<String> progress = text -> progress(mode + ": " + text);
-        progress.accept("starting the orderer and " + plan.peers + " peers");
-        try (Orderers.Running orderer = Orderers.start(
-                        goOrderer, testbed.chain(), testbed.chain().endpoint(), own.resolve("orderer"));
-                Traffic traffic = new Traffic(testbed.chain(), workload, plan.rate);
-                Organisation organisation = new Organisation(testbed, mode)) {
-            organisation.start(mode.isGo() ? goPeer : null, own, plan.transactions);
-            ModeRun run = new ModeRun(plan, testbed, organisation, traffic, progress, figures);
+        Consumer<String> ofMode = text -> progress.accept(mode + ": " + text);
+        ofMode.accept("starting the orderer and " + plan.peers + " peers");
+        try (Network network = new Network(chain, directory.resolve(mode.toString()), programs.goOrderer());
+                Traffic traffic = new Traffic(chain, workload, plan.rate);
+                Organisation organisation =
+                        new Organisation(network, testbed, places, programs.program(mode), plan.transactions)) {
+            ModeRun run = new ModeRun(plan, testbed, organisation, traffic, ofMode, figures);
             run.blocks();
             if (mode.isGossip()) {
                 run.failures(new LeaderTrials(organisation, traffic, workload, plan.rate));
@@ -118,10 +110,5 @@ final class Driver {
                     + " usual. The launcher creates the archive in the background after a build.");
         }
         return notes;
-    }
-
-    private void progress(String text) {
-        long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
-        remarks.accept("grapevine: [" + seconds + " s] " + text);
     }
 }

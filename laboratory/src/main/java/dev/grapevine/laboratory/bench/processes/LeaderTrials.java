@@ -1,5 +1,9 @@
 package dev.grapevine.laboratory.bench.processes;
 
+import dev.grapevine.laboratory.bench.rig.Delays;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Peer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +32,7 @@ final class LeaderTrials {
         return repeat(trials, leader -> {
             List<ProcessHandle> others =
                     others(leader).stream().map(peer -> peer.process().handle()).toList();
-            leader.unwatch();
+            organisation.commits(leader).close();
             // The others pause, so that none can dial and be refused between the end of the process and the end of its
             // address.
             Linux.signal("STOP", others);
@@ -39,7 +43,7 @@ final class LeaderTrials {
                 Linux.signal("CONT", others);
             }
             try {
-                return traffic.untilBlocksFlow(others(leader));
+                return traffic.untilBlocksFlow(organisation, others(leader));
             } finally {
                 namespaces.reconnect(leader.place().number());
             }
@@ -52,36 +56,35 @@ final class LeaderTrials {
             List<ProcessHandle> frozen = List.of(leader.process().handle());
             Linux.signal("STOP", frozen);
             try {
-                return traffic.untilBlocksFlow(others(leader));
+                return traffic.untilBlocksFlow(organisation, others(leader));
             } finally {
-                leader.unwatch();
+                organisation.commits(leader).close();
                 leader.process().kill();
             }
         });
     }
 
-    private List<Double> repeat(int trials, Function<WatchedPeer, Delays> trial) {
+    private List<Double> repeat(int trials, Function<Peer, Delays> trial) {
         List<Double> seconds = new ArrayList<>();
         for (int done = 0; done < trials; done++) {
             workload.prepare(traffic.height() + (long) (EXPECTED_SECONDS * rate));
             organisation.peers().stream()
                     .filter(peer -> !peer.process().isAlive())
-                    .forEach(LeaderTrials::revive);
+                    .forEach(this::revive);
             organisation.settle(traffic.height());
-            traffic.steady(LEADING_BLOCKS, organisation.peers());
-            WatchedPeer leader = organisation.settle(traffic.height()).orElseThrow();
+            traffic.steady(LEADING_BLOCKS, organisation);
+            Peer leader = organisation.settle(traffic.height()).getFirst();
             seconds.add(trial.apply(leader).longestMillis() / 1e3);
         }
         return seconds;
     }
 
-    private static void revive(WatchedPeer peer) {
-        peer.process().start();
-        peer.awaitAnswer();
-        peer.watch();
+    private void revive(Peer peer) {
+        peer.start();
+        organisation.watch(peer);
     }
 
-    private List<WatchedPeer> others(WatchedPeer leader) {
+    private List<Peer> others(Peer leader) {
         return organisation.peers().stream()
                 .filter(peer -> !peer.equals(leader))
                 .toList();

@@ -1,7 +1,13 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.laboratory.bench.ProcessLoad;
-import java.time.Duration;
+import dev.grapevine.laboratory.bench.rig.Delays;
+import dev.grapevine.laboratory.bench.rig.Linux;
+import dev.grapevine.laboratory.bench.rig.LongLine;
+import dev.grapevine.laboratory.bench.rig.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.ProcessLoad;
+import dev.grapevine.laboratory.bench.rig.Sites;
+import dev.grapevine.laboratory.bench.rig.Testbed;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,14 +48,14 @@ final class ModeRun {
         figures.put("cold", phase(plan.cold));
         figures.put("block_bytes", traffic.blockBytes());
         progress.accept("warming up with " + plan.warmUp + " blocks");
-        traffic.fast(plan.warmUp, organisation.peers());
+        traffic.fast(plan.warmUp, organisation);
         organisation.settle(traffic.height());
         progress.accept("measuring " + plan.warm + " warm blocks");
         figures.put("warm", phase(plan.warm));
     }
 
     private Map<String, Object> phase(int blocks) {
-        List<WatchedPeer> peers = organisation.peers();
+        List<Peer> peers = organisation.peers();
         List<ProcessHandle> processes =
                 peers.stream().map(peer -> peer.process().handle()).toList();
         List<ProcessLoad> loads = processes.stream().map(ProcessLoad::new).toList();
@@ -58,7 +64,7 @@ final class ModeRun {
         long outBefore = line.map(LongLine::bytesOut).orElse(0L);
         long backBefore = line.map(LongLine::bytesBack).orElse(0L);
 
-        Delays delays = traffic.steady(blocks, peers);
+        Delays delays = traffic.steady(blocks, organisation);
 
         double commits = (double) blocks * peers.size();
         Map<String, Object> phase = new LinkedHashMap<>();
@@ -72,12 +78,13 @@ final class ModeRun {
                 (links.bytesSentToPeers() - sentBefore.orElseThrow()) / (commits * traffic.blockBytes())));
         line.ifPresent(cable -> {
             double bytes = (double) blocks * traffic.blockBytes();
-            List<WatchedPeer> far = peers.stream()
+            List<Peer> far = peers.stream()
                     .filter(peer -> organisation.isFar(peer.place()))
                     .toList();
             phase.put(
                     "far_p50_ms",
-                    traffic.delaysFrom(traffic.height() - blocks, far).percentileMillis(50));
+                    traffic.delaysFrom(traffic.height() - blocks, organisation, far)
+                            .percentileMillis(50));
             phase.put("crossings_out", (cable.bytesOut() - outBefore) / bytes);
             phase.put("crossings_back", (cable.bytesBack() - backBefore) / bytes);
         });
@@ -110,7 +117,7 @@ final class ModeRun {
             return;
         }
         progress.accept("restarting a peer");
-        WatchedPeer peer = organisation.peers().stream()
+        Peer peer = organisation.peers().stream()
                 .filter(each -> each.process().isAlive())
                 .findFirst()
                 .orElseThrow();
@@ -119,21 +126,16 @@ final class ModeRun {
         List<Long> cpu = new ArrayList<>();
         for (int done = 0; done < plan.starts; done++) {
             long start = System.nanoTime();
-            peer.process().start();
+            peer.start();
             peer.awaitAnswer();
             elapsed.add(System.nanoTime() - start);
-            cpu.add(peer.process()
-                    .handle()
-                    .info()
-                    .totalCpuDuration()
-                    .map(Duration::toNanos)
-                    .orElseThrow());
+            cpu.add(Linux.cpuTime(peer.process().handle()).toNanos());
             organisation.close();
         }
         figures.put("start_cpu_s", medianSeconds(cpu));
         figures.put("first_answer_s", medianSeconds(elapsed));
         double blockBytes = (double) traffic.blockBytes() * (traffic.height() - Workload.FIRST_BLOCK);
-        figures.put("disk_per_byte", Linux.bytesOnDisk(peer.ledger()) / blockBytes);
+        figures.put("disk_per_byte", Linux.bytesOnDisk(peer.data()) / blockBytes);
     }
 
     private static double medianSeconds(List<Long> nanos) {

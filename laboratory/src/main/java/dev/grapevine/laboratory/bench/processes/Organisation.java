@@ -1,138 +1,138 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.cli.demo.PeerStatus;
-import dev.grapevine.laboratory.bench.MeasuredPeer;
-import dev.grapevine.laboratory.bench.MeasuredProgram;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Commits;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Network;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Place;
+import dev.grapevine.laboratory.bench.rig.Program;
+import dev.grapevine.laboratory.bench.rig.Sites;
+import dev.grapevine.laboratory.bench.rig.Testbed;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** The peer processes of one mode. */
+/** The peers of one mode, with their commit events. */
 final class Organisation implements AutoCloseable {
     /** With two bootstrap peers, a restarted peer always knows a peer other than itself. */
     private static final int BOOTSTRAP_PEERS = 2;
 
     private static final Duration METRICS_INTERVAL = Duration.ofMillis(250);
 
-    private final Testbed testbed;
+    private final Network network;
     private final Mode mode;
-    private final List<WatchedPeer> peers = new ArrayList<>();
+    private final boolean hasZones;
+    private final int near;
+    private final Map<Peer, Commits> commits = new HashMap<>();
 
-    Organisation(Testbed testbed, Mode mode) {
-        this.testbed = testbed;
-        this.mode = mode;
-    }
-
-    /**
-     * Starts all peers, joins them to the channel and watches their commits.
-     *
-     * @param goPeer the binary, or null for Grapevine
-     */
-    void start(@Nullable String goPeer, Path directory, int transactionsPerBlock) throws IOException {
-        for (MeasuredPeer.Place place : testbed.places()) {
-            Path own = Files.createDirectories(directory.resolve("peer" + place.number()));
-            Path ledger = own.resolve("data");
-            List<String> program = MeasuredProgram.command(goPeer, own, Supervisor.peerOptions(own));
-            MeasuredPeer peer = new MeasuredPeer(
-                    testbed.chain(), testbed.command(place.number(), program), own, place, variables(place, ledger));
-            peers.add(new WatchedPeer(peer, place, ledger, transactionsPerBlock));
-            Files.writeString(own.resolve("pid"), peer.process().handle().pid() + "\n");
+    /** Starts all peers, joins them to the channel and watches their commits. */
+    Organisation(Network network, Testbed testbed, List<Place> places, Program program, int transactionsPerBlock)
+            throws IOException {
+        this.network = network;
+        this.mode = program.mode();
+        this.hasZones = testbed.sites().isPresent() && !mode.isGo();
+        this.near = testbed.sites().isPresent() ? Sites.near(places.size()) : places.size();
+        for (Place place : places) {
+            Peer peer = network.add("peer" + place.number(), place, program, variables(place, places));
+            commits.put(peer, new Commits(peer.name(), transactionsPerBlock));
+            peer.start();
+            Files.writeString(
+                    peer.directory().resolve("pid"), peer.process().handle().pid() + "\n");
         }
-        for (WatchedPeer peer : peers) {
-            peer.join();
-            peer.awaitAnswer();
-            peer.watch();
+        for (Peer peer : peers()) {
+            peer.join(ValidChains.FIRST);
+            watch(peer);
         }
     }
 
-    private Map<String, String> variables(MeasuredPeer.Place place, Path ledger) {
-        Map<String, String> variables = new HashMap<>(mode.variables());
-        variables.put("CORE_PEER_FILESYSTEMPATH", ledger.toString());
-        if (hasZones()) {
+    private Map<String, String> variables(Place place, List<Place> places) {
+        Map<String, String> variables = new HashMap<>();
+        if (hasZones) {
             variables.put("CORE_PEER_GOSSIP_ZONE", isFar(place) ? "far" : "near");
         }
         // Two Go peers that dial each other at once across a line close both connections, and do so again at each
         // retry.
-        int near = testbed.sites().isPresent() ? Sites.near(testbed.places().size()) : BOOTSTRAP_PEERS;
         variables.put(
                 "CORE_PEER_GOSSIP_BOOTSTRAP",
-                testbed.places().stream()
+                places.stream()
                         .limit(Math.min(near, BOOTSTRAP_PEERS))
                         .filter(other -> !other.equals(place))
-                        .map(other -> other.host() + ":" + other.port())
+                        .map(other -> other.endpoint().toString())
                         .collect(Collectors.joining(" ")));
         return variables;
     }
 
-    private boolean hasZones() {
-        return testbed.sites().isPresent() && !mode.isGo();
+    boolean isFar(Place place) {
+        return place.number() >= near;
     }
 
-    boolean isFar(MeasuredPeer.Place place) {
-        return place.number() >= Sites.near(testbed.places().size());
+    List<Peer> peers() {
+        return network.peers();
     }
 
-    List<WatchedPeer> peers() {
-        return List.copyOf(peers);
+    /** Continues with the commit events of a peer that has just started. */
+    void watch(Peer peer) {
+        peer.awaitAnswer();
+        commits(peer).follow(peer.connect("User1"), ValidChains.FIRST);
+    }
+
+    Commits commits(Peer peer) {
+        return Objects.requireNonNull(commits.get(peer));
+    }
+
+    /** Returns a peer's height by its commit events, and fails if it has exited. */
+    long height(Peer peer) {
+        peer.requireAlive();
+        return commits(peer).height();
+    }
+
+    void awaitHeight(List<Peer> peers, long height) {
+        for (Peer peer : peers) {
+            peer.await("has not committed block " + (height - 1), Await.INTERVAL, () -> height(peer) >= height);
+        }
     }
 
     /**
      * Waits until every peer has reached a height and knows all others, and, with gossip, exactly one peer leads in each zone.
      *
-     * @return the first leader; empty without gossip
+     * @return the peers that report themselves as leaders
      */
-    Optional<WatchedPeer> settle(long height) {
-        Traffic.awaitHeight(peers, height);
-        List<WatchedPeer> leaders = new ArrayList<>();
+    List<Peer> settle(long height) {
+        awaitHeight(peers(), height);
+        List<Peer> leaders = new ArrayList<>();
         Await.until("the peers have not found each other or agreed on a leader", METRICS_INTERVAL, () -> {
-            leaders.clear();
-            for (WatchedPeer peer : peers) {
-                peer.height();
-                Optional<PeerStatus> status = PeerStatus.of(
-                                peer.place().address().getHostAddress(),
-                                peer.place().operationsPort(),
-                                Testbed.CHANNEL)
-                        .filter(each -> each.members() == peers.size() - 1);
-                if (status.isEmpty()) {
-                    return false;
-                }
-                if (mode.isGossip() && status.get().leader()) {
-                    leaders.add(peer);
-                }
-            }
-            return !mode.isGossip() || hasOneLeaderInEachZone(leaders);
+            peers().forEach(this::height);
+            Optional<List<Peer>> found = network.leadersOnceAllHaveMet().filter(this::hasOneLeaderInEachZone);
+            found.ifPresent(leaders::addAll);
+            return found.isPresent();
         });
-        return leaders.stream().findFirst();
+        return leaders;
     }
 
-    private boolean hasOneLeaderInEachZone(List<WatchedPeer> leaders) {
-        return hasZones()
+    private boolean hasOneLeaderInEachZone(List<Peer> leaders) {
+        if (!mode.isGossip()) {
+            return true;
+        }
+        return hasZones
                 ? leaders.size() == 2
                         && isFar(leaders.get(0).place()) != isFar(leaders.get(1).place())
                 : leaders.size() == 1;
     }
 
-    /** Stops all peers at once, with SIGTERM. */
+    /** Stops all peers at once, and waits for their clean exit. */
     @Override
     public void close() {
-        peers.forEach(WatchedPeer::unwatch);
-        List<ProcessHandle> running = peers.stream()
-                .filter(peer -> peer.process().isAlive())
-                .map(peer -> peer.process().handle())
-                .toList();
-        running.forEach(ProcessHandle::destroy);
-        try {
-            Await.until("the peers have not stopped", () -> running.stream().noneMatch(ProcessHandle::isAlive));
-        } finally {
-            peers.forEach(peer -> peer.process().kill());
-        }
+        commits.values().forEach(Commits::close);
+        List<ProcessHandle> running = network.terminatePeers();
+        Await.until("the peers have not stopped", () -> running.stream().noneMatch(ProcessHandle::isAlive));
     }
 }

@@ -1,10 +1,15 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.base.memory.ParentBudget;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
+import dev.grapevine.laboratory.bench.rig.Line;
+import dev.grapevine.laboratory.bench.rig.LineOptions;
+import dev.grapevine.laboratory.bench.rig.Mode;
+import dev.grapevine.laboratory.bench.rig.Report;
+import dev.grapevine.laboratory.bench.rig.RunOptions;
+import dev.grapevine.laboratory.bench.rig.Sites;
+import dev.grapevine.laboratory.bench.rig.Testbed;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -61,10 +66,9 @@ public final class ProcessesCommand implements Callable<Integer> {
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_GOSSIP, Mode.GO_DIRECT));
         return run.supervise(!loopback, assignment -> {
             plan.requireFit(ParentBudget.maxHeap());
-            JsonNode report = Json.of(
-                    new Driver(plan, line, assignment, run.goPeer(), run.goOrderer(), output::remark).run(chosen));
-            output.print(report, Report.text(report));
-            return Report.failures(report);
+            Testbed testbed = Testbed.create(assignment, line, plan.peers, peer -> peer >= Sites.near(plan.peers));
+            Driver driver = new Driver(plan, testbed, assignment.directory(), run, Report.progress(output));
+            return run.print(output, testbed.sites(), driver.run(chosen), ProcessesReport::text);
         });
     }
 }

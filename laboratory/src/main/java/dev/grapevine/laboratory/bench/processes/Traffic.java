@@ -4,9 +4,12 @@ import com.google.common.base.Suppliers;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
-import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.laboratory.bench.ValidChains;
+import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Delays;
+import dev.grapevine.laboratory.bench.rig.Orderers;
+import dev.grapevine.laboratory.bench.rig.Peer;
+import dev.grapevine.laboratory.bench.rig.Testbed;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +18,7 @@ import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
 
 /** Broadcasts the workload to an orderer block by block, and relates the peers' commit events to the broadcasts. */
-public final class Traffic implements AutoCloseable {
+final class Traffic implements AutoCloseable {
     /** The warm-up stays this many blocks ahead of the median peer, well within the ten blocks that a Go peer keeps for others to pull. */
     private static final int WINDOW = 3;
 
@@ -35,9 +38,8 @@ public final class Traffic implements AutoCloseable {
     Traffic(ValidChains chain, Workload workload, double blocksPerSecond) {
         this.workload = workload;
         this.interval = Duration.ofNanos((long) (NANOS_PER_SECOND / blocksPerSecond));
-        TlsFiles tls = new TlsFiles(chain.network().orderer().tlsCa(), null, null);
-        this.connection = Connection.open(chain.endpoint().toString(), chain.user("User1"), tls);
-        orderFirst(connection, workload.definition());
+        this.connection = chain.connectToOrderer("User1");
+        Orderers.orderFirst(connection, workload.definition());
         Await.until(
                 "the orderer has not cut the first block",
                 RETRY,
@@ -47,19 +49,6 @@ public final class Traffic implements AutoCloseable {
                                 .getNumber()
                         > 0);
         this.orderer = Suppliers.memoize(() -> new OrdererClient(connection))::get;
-    }
-
-    /** Submits a channel's first transaction. Fabric's orderer refuses transactions until it has elected itself. */
-    public static void orderFirst(Connection connection, Envelope definition) {
-        Await.until("the orderer has not accepted the chaincode's definition", RETRY, () -> {
-            try (OrdererClient client = new OrdererClient(connection)) {
-                client.submit(definition);
-                client.finish();
-                return true;
-            } catch (CommandFailure noLeader) {
-                return false;
-            }
-        });
     }
 
     /** Returns the number of the next block. */
@@ -87,55 +76,50 @@ public final class Traffic implements AutoCloseable {
     }
 
     /** Sends blocks at the steady rate, whether or not the peers keep up, and returns their delays once all peers have them. */
-    Delays steady(int blocks, List<WatchedPeer> peers) {
+    Delays steady(int blocks, Organisation organisation) {
+        List<Peer> peers = organisation.peers();
         int first = height();
         long start = System.nanoTime();
         for (int sent = 1; sent <= blocks; sent++) {
             send();
             Await.moment(start + sent * interval.toNanos());
-            peers.forEach(WatchedPeer::height);
+            peers.forEach(organisation::height);
         }
-        return delaysFrom(first, peers);
+        return delaysFrom(first, organisation, peers);
     }
 
     /** Sends blocks at the steady rate until every peer has committed the first of them, and returns the delays of all. */
-    Delays untilBlocksFlow(List<WatchedPeer> peers) {
+    Delays untilBlocksFlow(Organisation organisation, List<Peer> peers) {
         int first = height();
         Await.until("blocks do not reach all peers", interval, () -> {
             send();
-            return peers.stream().allMatch(peer -> peer.height() > first);
+            return peers.stream().allMatch(peer -> organisation.height(peer) > first);
         });
-        return delaysFrom(first, peers);
+        return delaysFrom(first, organisation, peers);
     }
 
     /** Sends blocks as fast as most peers commit them. A peer that has missed a block does not hold up the others. */
-    void fast(int blocks, List<WatchedPeer> peers) {
+    void fast(int blocks, Organisation organisation) {
+        List<Peer> peers = organisation.peers();
         for (int sent = 0; sent < blocks; sent++) {
             Await.until(
                     "most peers have not committed block " + (height() - WINDOW),
                     Duration.ofMillis(2),
                     () -> peers.stream()
-                                    .filter(peer -> peer.height() > height() - WINDOW)
+                                    .filter(peer -> organisation.height(peer) > height() - WINDOW)
                                     .count()
                             > peers.size() / 2);
             send();
         }
     }
 
-    Delays delaysFrom(int first, List<WatchedPeer> peers) {
+    Delays delaysFrom(int first, Organisation organisation, List<Peer> peers) {
         finish();
-        awaitHeight(peers, height());
+        organisation.awaitHeight(peers, height());
         return new Delays(peers.stream()
                 .flatMapToLong(peer -> IntStream.range(first, height())
-                        .mapToLong(block ->
-                                peer.commits().nanoTimeOf(block) - nanoTimes.get(block - Workload.FIRST_BLOCK))));
-    }
-
-    static void awaitHeight(List<WatchedPeer> peers, long height) {
-        for (WatchedPeer peer : peers) {
-            Await.until(
-                    peer.process().name() + " has not committed block " + (height - 1), () -> peer.height() >= height);
-        }
+                        .mapToLong(block -> organisation.commits(peer).nanoTimeOf(block)
+                                - nanoTimes.get(block - Workload.FIRST_BLOCK))));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench.processes;
 
-import dev.grapevine.laboratory.bench.ValidChains;
+import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.ledger.compose.DefinedChaincode;
 import java.util.ArrayList;
 import java.util.List;

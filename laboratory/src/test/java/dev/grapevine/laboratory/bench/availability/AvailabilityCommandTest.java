@@ -3,7 +3,7 @@ package dev.grapevine.laboratory.bench.availability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.laboratory.bench.processes.Mode;
+import dev.grapevine.laboratory.bench.rig.Mode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package dev.grapevine.laboratory.bench.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.laboratory.bench.processes.Namespaces;
+import dev.grapevine.laboratory.bench.rig.Namespaces;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;

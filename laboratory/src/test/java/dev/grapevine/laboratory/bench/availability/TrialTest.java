@@ -68,8 +68,8 @@ class TrialTest {
     @Test
     void failuresThatDifferOnlyInAddressesIdsAndTimesHaveOneCause() {
         List<Call> calls = List.of(
-                failure("a", 1, 2, "Submit: 198.18.0.1:7051 answered DEADLINE_EXCEEDED: after 4.99s"),
-                failure("a", 1, 2, "Submit: 198.18.0.13:7051 answered DEADLINE_EXCEEDED: after 5.01s"),
+                failure("a", 1, 2, "Submit: DEADLINE_EXCEEDED; after 4.99s, open=[198.18.0.1:7051]"),
+                failure("a", 1, 2, "Submit: DEADLINE_EXCEEDED; after 5.01s, closed=[198.18.0.13:7051]"),
                 failure("a", 1, 2, "Endorse: 0123456789abcdef01 failed after 9.98s at peer0.org1.test:7051 of Org1MSP"),
                 failure(
                         "a",
@@ -79,12 +79,7 @@ class TrialTest {
 
         assertThat(trial.figures(calls))
                 .containsEntry(
-                        "causes",
-                        Map.of(
-                                "Submit: HOST did not answer within the deadline",
-                                2L,
-                                "Endorse: ID failed after TIME at HOST",
-                                2L));
+                        "causes", Map.of("Submit: DEADLINE_EXCEEDED", 2L, "Endorse: ID failed after TIME at HOST", 2L));
     }
 
     @Test

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.laboratory.bench.network.DistanceReport.Figure;
-import dev.grapevine.laboratory.bench.processes.Report;
+import dev.grapevine.laboratory.bench.rig.Report;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.console.Json;
+import dev.grapevine.laboratory.bench.rig.Load;
+import dev.grapevine.laboratory.bench.rig.Tally;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

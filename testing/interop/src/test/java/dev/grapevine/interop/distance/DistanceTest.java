@@ -14,7 +14,7 @@ import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.Leadership;
 import dev.grapevine.interop.lab.OrderingService;
-import dev.grapevine.laboratory.bench.processes.Line;
+import dev.grapevine.laboratory.bench.rig.Line;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;

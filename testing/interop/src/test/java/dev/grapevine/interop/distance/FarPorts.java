@@ -3,8 +3,8 @@ package dev.grapevine.interop.distance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.interop.lab.Command;
-import dev.grapevine.laboratory.bench.processes.Line;
-import dev.grapevine.laboratory.bench.processes.LongLine;
+import dev.grapevine.laboratory.bench.rig.Line;
+import dev.grapevine.laboratory.bench.rig.LongLine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
