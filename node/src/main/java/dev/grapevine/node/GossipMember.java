@@ -273,6 +273,10 @@ public class GossipMember implements AutoCloseable {
         return probe().thenApply(all -> FailedCheck.among(all, HealthFinding::unready));
     }
 
+    CompletableFuture<List<FailedCheck>> recentHealth() {
+        return runtime.recentHealth();
+    }
+
     CompletableFuture<List<HealthFinding>> probe() {
         return runtime.probe();
     }

@@ -2,6 +2,7 @@ package dev.grapevine.node;
 
 import dev.grapevine.base.GoDuration;
 import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.base.time.Timeouts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,7 @@ public final class LoopCalls {
 
     /** As {@link #call}, for a client: the future also fails, with a {@link TimeoutException}, if the loop is stuck. */
     public <T> CompletableFuture<T> ask(Supplier<T> task) {
-        return call(task).orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        return Timeouts.limit(call(task), PATIENCE);
     }
 
     /**

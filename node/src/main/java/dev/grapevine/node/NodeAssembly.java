@@ -176,6 +176,7 @@ final class NodeAssembly<P extends NodeParts> {
                 sources,
                 parts::weigh,
                 new FindingPublisher(loop, meters),
+                new LastLook(loop::nanoTime),
                 calls,
                 probe,
                 () -> resources.networkResponds(SERVER_PATIENCE));

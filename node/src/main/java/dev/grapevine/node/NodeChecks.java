@@ -26,6 +26,7 @@ record NodeChecks(
         List<Supplier<List<HealthFinding>>> sources,
         UnaryOperator<List<HealthFinding>> weighing,
         FindingPublisher publisher,
+        LastLook last,
         LoopCalls loop,
         ServerProbe server,
         Supplier<CompletableFuture<Boolean>> networkResponds) {
@@ -54,6 +55,7 @@ record NodeChecks(
         findings.sort(Comparator.comparing(HealthFinding::severity).reversed());
         List<HealthFinding> weighed = weighing.apply(List.copyOf(findings));
         publisher.publish(weighed);
+        last.saw(weighed);
         return weighed;
     }
 

@@ -84,7 +84,7 @@ public final class NodeOperations {
         Pages pages = Pages.of(
                         version,
                         node::liveness,
-                        node::health,
+                        node::recentHealth,
                         Optional.of(meters).filter(served -> settings.metrics()),
                         logging)
                 .addReadiness("/readyz", node::probe);

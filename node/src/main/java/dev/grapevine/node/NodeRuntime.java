@@ -297,6 +297,12 @@ public final class NodeRuntime<P extends NodeParts> {
         return check().thenApply(all -> FailedCheck.among(all, finding -> finding.severity() == Severity.CRITICAL));
     }
 
+    /** As {@link #health}, but a check that has passed within the last second is not repeated. */
+    CompletableFuture<List<FailedCheck>> recentHealth() {
+        Running<P> now = ifRunning();
+        return now != null && now.checks().last().hasPassed() ? CompletableFuture.completedFuture(List.of()) : health();
+    }
+
     /** Returns the findings for a load balancer's probe, which must not wait for the disk. */
     CompletableFuture<List<HealthFinding>> probe() {
         readiness.asked();

@@ -141,6 +141,7 @@ class NodeChecksTest {
                 List.of(),
                 findings -> findings,
                 new FindingPublisher(loop, Meters.NONE),
+                new LastLook(loop::nanoTime),
                 new LoopCalls(loop),
                 new ServerProbe(address, resources.netty(), Optional.empty(), Duration.ZERO),
                 () -> resources.networkResponds(Duration.ofMillis(200)));
