@@ -76,6 +76,7 @@ public final class RocksStateStore implements StateStore {
     private final ReadWriteLock wholeBlocks = new ReentrantReadWriteLock();
 
     private final SnapshotHeights snapshotHeights = new SnapshotHeights();
+    private final SharedDefinitions definitions = new SharedDefinitions();
     private final List<StateParticipant> participants = new CopyOnWriteArrayList<>();
 
     private volatile LongConsumer onCommit = height -> {};
@@ -206,9 +207,9 @@ public final class RocksStateStore implements StateStore {
     public <T> T ofDefinitions(ChannelConfig config, Function<Definitions, T> question) {
         // The database is held open, because a reopening would end the snapshot.
         return chain.use(open -> {
+            Object current = build;
             try (StateSnapshot snapshot = snapshot()) {
-                return question.apply(new Definitions(
-                        (space, key) -> snapshot.entry(space, key).orElse(null), config));
+                return question.apply(definitions.in(snapshot, revision(current, snapshot.height()), config));
             }
         });
     }

@@ -5,6 +5,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.collection;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.statedb.ChannelState;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -49,5 +50,21 @@ class DefinitionReadTest {
 
         assertThat(seen).isFalse();
         assertThat(channel.data.exists(space("new"))).isTrue();
+    }
+
+    @Test
+    void aDefinitionIsParsedOnceUntilABlockChangesIt() {
+        ChannelState state = new ChannelState(channel.store);
+        Supplier<Definition> read = () -> state.ofDefinitions(
+                        channel.config(),
+                        definitions -> definitions.find(space("ours").namespace()))
+                .orElseThrow();
+        Definition first = read.get();
+        assertThat(read.get()).isSameAs(first);
+
+        channel.commit(channel.definition(collection("new", ORG1)));
+
+        assertThat(first.collections()).doesNotContainKey(space("new").collection());
+        assertThat(read.get().collections()).containsKey(space("new").collection());
     }
 }

@@ -29,17 +29,25 @@ public final class Definitions {
     private final BuiltInPolicies builtIn;
 
     /** Only the channel's organisations can add to the defined chaincodes. */
-    private final Map<ByteString, Definition> defined = new HashMap<>();
+    private final Map<ByteString, Definition> defined;
 
     /** Any client can make up names. */
     private DigestCache<Boolean> undefined = new DigestCache<>();
 
     public Definitions(WorldState state, ChannelConfig config) {
-        this(state::get, config);
+        this(state::get, config, new HashMap<>());
     }
 
-    /** Reads the definitions through a function, which returns null for a key that does not exist. */
-    public Definitions(BiFunction<Space, ByteString, @Nullable StateEntry> entries, ChannelConfig config) {
+    /**
+     * Reads the definitions through a function, which returns null for a key that does not exist.
+     *
+     * @param defined the definitions that were read already. Readers of the same definitions and configuration may share a concurrent map
+     */
+    public Definitions(
+            BiFunction<Space, ByteString, @Nullable StateEntry> entries,
+            ChannelConfig config,
+            Map<ByteString, Definition> defined) {
+        this.defined = defined;
         this.stored = StoredDefinitions.of(entries);
         this.builtIn = new BuiltInPolicies(config);
     }
