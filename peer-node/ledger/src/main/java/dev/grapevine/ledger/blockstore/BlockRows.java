@@ -43,6 +43,8 @@ import org.rocksdb.WriteBatch;
 final class BlockRows {
     private static final byte[] NOTE = "large-block/".getBytes(StandardCharsets.UTF_8);
 
+    private static final WeakReference<BlockRun> NO_RUN = new WeakReference<>(null);
+
     private final ChannelDatabase database;
     private final Lock reading = new ReentrantLock();
     private final Map<Long, WeakReference<byte[]>> shared = new ConcurrentHashMap<>();
@@ -52,6 +54,12 @@ final class BlockRows {
 
     /** A client that looks up one transaction of a block usually looks up the others, too. */
     private volatile @Nullable Held lookedUp;
+
+    /** Replays and state transfer read block after block. The collector may take the run, because no account covers it. */
+    private volatile WeakReference<BlockRun> run = NO_RUN;
+
+    /** The number after the block that was read last, if that was small; otherwise -1. */
+    private volatile long afterSmall = -1;
 
     private record Held(long number, WeakReference<byte[]> block) {}
 
@@ -149,6 +157,28 @@ final class BlockRows {
                         : Optional.of(expand(number, row.small)));
     }
 
+    /** As {@link #read(long)}, but a client that reads small blocks in order has those below {@code durable} read ahead. */
+    Optional<byte[]> readInOrder(long number, long durable) {
+        Optional<byte[]> row = Optional.ofNullable(run.get()).flatMap(held -> held.row(number));
+        if (row.isEmpty() && number == afterSmall && number + 1 < durable) {
+            BlockRun next = database.use(open -> BlockRun.read(open, number, nextLarge(open, number, durable)));
+            run = new WeakReference<>(next);
+            row = next.row(number);
+        }
+        Optional<byte[]> block = row.map(found -> expand(number, found)).or(() -> read(number));
+        afterSmall = block.filter(found -> found.length < BlockRun.SMALL).isPresent() ? number + 1 : -1;
+        return block;
+    }
+
+    /** Returns the number of the first large block from {@code first} on, or {@code end} if that is less. */
+    private static long nextLarge(RocksTables open, long first, long end) throws RocksDBException {
+        return TableRows.first(open, Table.NOTES, NOTE, noteKey(first))
+                .map(note ->
+                        note.key().substring(NOTE.length).asReadOnlyByteBuffer().getLong())
+                .filter(large -> large < end)
+                .orElse(end);
+    }
+
     /** As {@link #read(long)}, for a client that wants a single transaction. The caller must know that the block is not pruned. */
     Optional<byte[]> readForLookup(long number) {
         Optional<byte[]> block = inMemory(lookedUp, number).or(() -> read(number));
@@ -243,6 +273,7 @@ final class BlockRows {
     /** Forgets the shared copies, after rows were removed. */
     void forget() {
         shared.clear();
+        run = NO_RUN;
         lookedUp = null;
         newest = null;
     }

@@ -81,7 +81,7 @@ public final class Chain {
 
     /** The serialised common.Block of this number (unsigned). */
     public Optional<ByteString> block(long number) {
-        return isHere(number) ? store.served(number, store.rows().read(number)) : Optional.empty();
+        return isHere(number) ? store.served(number, store.rows().readInOrder(number, height())) : Optional.empty();
     }
 
     /** The serialised common.Block with this header hash. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
@@ -105,6 +108,42 @@ class ChainReadsTest {
         assertThat(reads).isZero();
         assertThat(envelope("1b")).isEqualTo(blocks.get(1).getData().getData(1));
         assertThat(row).isEqualTo(blocks.get(2).toByteArray());
+    }
+
+    /** The blocks from 3 on are small, except for a medium one and a large one in the second run. */
+    @Test
+    void blocksThatAreReadInOrderAreThoseThatAreReadOneByOne() {
+        IntStream.range(3, 100).forEach(number -> append(number == 40 ? 30_000 : number == 50 ? 3_000_000 : 500));
+        store.run(RocksTables::flush);
+        chain = new Chain(store);
+
+        for (int number = 0; number < 100; number++) {
+            assertThat(chain.block(number)).contains(blocks.get(number).toByteString());
+        }
+        assertThat(chain.block(100)).isEmpty();
+    }
+
+    @Test
+    void aRunEndsAtItsBoundAtAGapAndAfterARowThatIsNotSmall() {
+        IntStream.range(3, 60).forEach(number -> append(500));
+        store.run(open -> open.db().delete(open.of(Table.BLOCKS), Keys.number(50)));
+
+        assertThat(store.use(open -> BlockRun.read(open, 0, 60)).rows()).hasSize(2);
+        assertThat(store.use(open -> BlockRun.read(open, 3, 60)).rows()).hasSize(BlockRun.MAX_BLOCKS);
+        assertThat(store.use(open -> BlockRun.read(open, 3, 10)).rows()).hasSize(7);
+        assertThat(store.use(open -> BlockRun.read(open, 45, 60)).rows()).hasSize(5);
+        assertThat(store.use(open -> BlockRun.read(open, 50, 60)).rows()).isEmpty();
+    }
+
+    @Test
+    void aRemovedBlockIsNotServedFromARun() {
+        IntStream.range(3, 10).forEach(number -> append(500));
+        assertThat(store.rows().readInOrder(3, 10)).isPresent();
+        assertThat(store.rows().readInOrder(4, 10)).isPresent();
+
+        store.truncate(5);
+
+        assertThat(store.rows().readInOrder(5, 10)).isEmpty();
     }
 
     @Test
