@@ -8,7 +8,7 @@ import java.lang.ref.WeakReference;
 import java.util.function.LongSupplier;
 
 /**
- * Requests a full collection whenever the heap has grown. By itself, the serial collector fills the old generation
+ * Requests a full collection whenever the heap has grown by half, or by 32 MiB. By itself, the serial collector fills the old generation
  * with garbage up to the heap limit first, and keeps the young generation at its initial size until then. A full collection leaves 40 % of the old
  * generation free, so the next one does not follow at once.
  */
@@ -16,8 +16,13 @@ final class HeapGrowth {
     /** A young collection may promote the weak reference instead of clearing it. */
     private static final long TIMEOUT_MILLIS = 1000;
 
+    /** A full collection of even a small heap takes a tenth of a second, which a smaller gain is not worth. */
+    private static final long LARGEST_STEP = 32L << 20;
+
     private final LongSupplier heapBytes;
     private final Runnable collect;
+
+    /** The least size of the heap since the last requested collection. */
     private long lastBytes;
 
     HeapGrowth(LongSupplier heapBytes, Runnable collect) {
@@ -48,10 +53,13 @@ final class HeapGrowth {
     }
 
     void check() {
-        if (heapBytes.getAsLong() > lastBytes) {
+        long bytes = heapBytes.getAsLong();
+        if (bytes - lastBytes >= Math.min(lastBytes / 2, LARGEST_STEP)) {
             collect.run();
+            lastBytes = heapBytes.getAsLong();
+        } else {
+            lastBytes = Math.min(lastBytes, bytes);
         }
-        lastBytes = heapBytes.getAsLong();
     }
 
     private static void collectIfSerial() {

@@ -10,18 +10,18 @@ class HeapGrowthTest {
     private long heap = 24;
 
     @Test
-    void onlyGrowthBetweenFullCollectionsCausesOne() {
+    void growthByHalfOrBy32MibSinceTheSmallestSizeCausesAFullCollection() {
         List<Long> collectedAt = new ArrayList<>();
-        HeapGrowth growth = new HeapGrowth(() -> heap, () -> {
+        HeapGrowth growth = new HeapGrowth(() -> heap << 20, () -> {
             collectedAt.add(heap);
             heap = 100;
         });
 
-        for (long size : new long[] {24, 26, 100, 100, 40, 42, 100}) {
+        for (long size : new long[] {24, 35, 36, 100, 120, 131, 132, 40, 59, 60}) {
             heap = size;
             growth.check();
         }
 
-        assertThat(collectedAt).containsExactly(26L, 42L);
+        assertThat(collectedAt).containsExactly(36L, 132L, 60L);
     }
 }
