@@ -3,9 +3,9 @@ package dev.grapevine.peer;
 import dev.grapevine.base.Printable;
 import dev.grapevine.base.settings.ServiceKeys;
 import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.chaincode.definition.ChaincodeListing;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.chaincode.definition.StoredDefinition;
-import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.gossipservice.assembly.Replication;
@@ -222,7 +222,7 @@ final class PeerFindings {
         chaincodes
                 .statuses(channel)
                 .forEach(status -> ofChaincode(channel, status).ifPresent(findings::add));
-        InvokableChaincodes.Listing listing = chaincodes.listing(channel);
+        ChaincodeListing listing = chaincodes.listing(channel);
         for (String name : listing.uninstalled()) {
             findings.add(Problem.CHAINCODE_NOT_INSTALLED.in(
                     channel, component(name), unendorsed(channel, "none of its live peers has the approved package")));

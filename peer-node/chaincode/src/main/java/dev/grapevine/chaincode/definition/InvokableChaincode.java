@@ -4,10 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
-import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.WorldState;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -46,7 +43,7 @@ public record InvokableChaincode(
     }
 
     /** The chaincode of a definition that the organisation has approved; empty if its package is not installed. */
-    private static Optional<InvokableChaincode> of(StoredDefinition definition, WorldState state, LocalPackages local) {
+    static Optional<InvokableChaincode> of(StoredDefinition definition, WorldState state, LocalPackages local) {
         return local.of(definition, state).map(packageId -> {
             var endorsement = definition.parameters().endorsement();
             return new InvokableChaincode(
@@ -57,53 +54,5 @@ public record InvokableChaincode(
                     endorsement.getInitRequired(),
                     endorsement.getEndorsementPlugin());
         });
-    }
-
-    /** All chaincodes of a channel that can be invoked here, by name. */
-    public static List<InvokableChaincode> all(WorldState state, LocalPackages local) {
-        return approved(state, local).stream()
-                .flatMap(definition -> of(definition, state, local).stream())
-                .toList();
-    }
-
-    /** Returns the names of the chaincodes whose approved package is not installed. */
-    public static List<String> uninstalled(WorldState state, LocalPackages local) {
-        return endorsed(state, local).stream()
-                .filter(definition -> local.of(definition, state).isEmpty())
-                .map(StoredDefinition::name)
-                .toList();
-    }
-
-    /** Returns the definitions that the organisation has approved with a package, and so means to run. */
-    public static List<StoredDefinition> endorsed(WorldState state, LocalPackages local) {
-        return approved(state, local).stream()
-                .filter(definition -> definition.hasPackage(local.mspId(), state))
-                .toList();
-    }
-
-    /** Returns the definitions that were committed without the organisation, although this peer has the package of its last approval. */
-    public static List<StoredDefinition> unapproved(WorldState state, LocalPackages local) {
-        return committed(state).stream()
-                .filter(definition -> !definition.isApprovedBy(local.mspId(), state)
-                        && definition.lastRanFrom(local.installed(), local.mspId(), state))
-                .toList();
-    }
-
-    private static List<StoredDefinition> approved(WorldState state, LocalPackages local) {
-        return committed(state).stream()
-                .filter(definition -> definition.isApprovedBy(local.mspId(), state))
-                .toList();
-    }
-
-    private static List<StoredDefinition> committed(WorldState state) {
-        List<StoredDefinition> found = new ArrayList<>();
-        ByteString start = ByteString.copyFromUtf8(DefinitionKeys.METADATA);
-        try (KeyCursor keys = state.scan(DefinitionKeys.NAMESPACE, start, ByteString.EMPTY)) {
-            while (keys.next() && keys.key().startsWith(start)) {
-                StoredDefinition.of(keys.key().substring(start.size()).toStringUtf8(), state)
-                        .ifPresent(found::add);
-            }
-        }
-        return found;
     }
 }

@@ -12,9 +12,7 @@ import java.util.Optional;
  */
 public record LocalPackages(String mspId, List<PackageId> installed, boolean devMode) {
     Optional<PackageId> of(StoredDefinition definition, WorldState state) {
-        Optional<PackageId> approved = installed.stream()
-                .filter(id -> definition.runsFrom(id, mspId, state))
-                .findFirst();
+        Optional<PackageId> approved = definition.packageAmong(installed, mspId, state);
         return approved.isEmpty() && devMode
                 ? Optional.of(new PackageId(definition.name() + ":"
                         + definition.parameters().endorsement().getVersion()))

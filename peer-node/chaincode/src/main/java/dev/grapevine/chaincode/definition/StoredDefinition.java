@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A committed definition.
@@ -67,14 +68,19 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
                                 holds(state, mspId, DefinitionKeys.field(approval, field.getKey()), field.getValue()));
     }
 
-    /** Whether an organisation has named this package for the definition. */
-    public boolean runsFrom(PackageId packageId, String mspId, WorldState state) {
-        return names(DefinitionKeys.approval(name, sequence), packageId, mspId, state);
+    /** Returns the one of these packages that an organisation has named for the definition. */
+    public Optional<PackageId> packageAmong(List<PackageId> packages, String mspId, WorldState state) {
+        return named(DefinitionKeys.approval(name, sequence), packages, mspId, state);
     }
 
-    private static boolean names(String approval, PackageId packageId, String mspId, WorldState state) {
-        return holds(state, mspId, DefinitionKeys.packageMetadata(approval), DefinitionKeys.LOCAL_PACKAGE)
-                && holds(state, mspId, DefinitionKeys.packageId(approval), stored(packageId.text()));
+    /** The state has only the hash of the package's ID. */
+    private static Optional<PackageId> named(
+            String approval, List<PackageId> packages, String mspId, WorldState state) {
+        if (!holds(state, mspId, DefinitionKeys.packageMetadata(approval), DefinitionKeys.LOCAL_PACKAGE)) {
+            return Optional.empty();
+        }
+        StateEntry entry = entry(state, mspId, DefinitionKeys.packageId(approval));
+        return packages.stream().filter(id -> holds(entry, stored(id.text()))).findFirst();
     }
 
     /** Whether the newest sequence that an organisation has approved, up to this one and in any form, names one of these packages. */
@@ -82,7 +88,7 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
         for (long approved = sequence; approved > 0; approved--) {
             String approval = DefinitionKeys.approval(name, approved);
             if (holds(state, mspId, DefinitionKeys.metadata(approval), DefinitionKeys.PARAMETERS)) {
-                return packages.stream().anyMatch(id -> names(approval, id, mspId, state));
+                return named(approval, packages, mspId, state).isPresent();
             }
         }
         return false;
@@ -101,7 +107,14 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
     }
 
     private static boolean holds(WorldState state, String mspId, ByteString key, ByteString value) {
-        StateEntry entry = state.get(DefinitionKeys.ofOrganisation(mspId), Sha256.of(key));
+        return holds(entry(state, mspId, key), value);
+    }
+
+    private static @Nullable StateEntry entry(WorldState state, String mspId, ByteString key) {
+        return state.get(DefinitionKeys.ofOrganisation(mspId), Sha256.of(key));
+    }
+
+    private static boolean holds(@Nullable StateEntry entry, ByteString value) {
         return entry != null && entry.value().equals(Sha256.of(value));
     }
 }

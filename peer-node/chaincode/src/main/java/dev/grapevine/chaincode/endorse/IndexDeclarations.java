@@ -173,9 +173,8 @@ public final class IndexDeclarations {
         List<Long> unknown = new ArrayList<>();
         for (long sequence = seen + 1; sequence < chaincode.sequence(); sequence++) {
             StoredDefinition definition = new StoredDefinition(chaincode.name(), sequence, Map.of());
-            packages.ids().stream()
-                    .filter(id -> definition.runsFrom(id, mspId, state))
-                    .findFirst()
+            definition
+                    .packageAmong(packages.ids(), mspId, state)
                     .ifPresentOrElse(earlier::add, () -> unknown.add(definition.sequence()));
         }
         if (!unknown.isEmpty()) {

@@ -1,9 +1,9 @@
 package dev.grapevine.chaincode.endorse;
 
+import dev.grapevine.chaincode.definition.ChaincodeListing;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.LocalPackages;
 import dev.grapevine.chaincode.definition.PackageId;
-import dev.grapevine.chaincode.definition.StoredDefinition;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.lifecycle.ChannelDefinitions;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
@@ -30,21 +30,12 @@ public final class InvokableChaincodes implements ChannelDefinitions {
         final Object revision;
         final LocalPackages local;
         final Map<String, InvokableChaincode> byName = new ConcurrentHashMap<>();
-        volatile @Nullable Listing listing;
+        volatile @Nullable ChaincodeListing listing;
 
         Cache(Object revision, LocalPackages local) {
             this.revision = revision;
             this.local = local;
         }
-    }
-
-    /** The results of the methods of {@link InvokableChaincode} for one channel. */
-    public record Listing(
-            List<InvokableChaincode> invokable,
-            List<String> uninstalled,
-            List<StoredDefinition> endorsed,
-            List<StoredDefinition> unapproved) {
-        public static final Listing EMPTY = new Listing(List.of(), List.of(), List.of(), List.of());
     }
 
     private final String mspId;
@@ -85,23 +76,19 @@ public final class InvokableChaincodes implements ChannelDefinitions {
     }
 
     /** Returns an empty listing while the channel's state is not known. */
-    public Listing listing(EndorsingChannel channel) {
+    public ChaincodeListing listing(EndorsingChannel channel) {
         try {
             Cache cache = cache(channel, channel.revision());
-            Listing listing = cache.listing;
+            ChaincodeListing listing = cache.listing;
             if (listing == null) {
                 try (LedgerMoment moment = channel.moment()) {
-                    listing = new Listing(
-                            InvokableChaincode.all(moment, cache.local),
-                            InvokableChaincode.uninstalled(moment, cache.local),
-                            InvokableChaincode.endorsed(moment, cache.local),
-                            InvokableChaincode.unapproved(moment, cache.local));
+                    listing = ChaincodeListing.of(moment, cache.local);
                 }
                 cache.listing = listing;
             }
             return listing;
         } catch (NoStateException | EndorsementException noState) {
-            return Listing.EMPTY;
+            return ChaincodeListing.EMPTY;
         }
     }
 

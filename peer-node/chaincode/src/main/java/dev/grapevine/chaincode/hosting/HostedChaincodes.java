@@ -7,6 +7,7 @@ import dev.grapevine.base.time.Completions;
 import dev.grapevine.base.time.Timeouts;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.definition.ChaincodeListing;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.endorse.Answer;
@@ -280,8 +281,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     }
 
     /** Returns a channel's definitions, by their approvals and packages. */
-    public InvokableChaincodes.Listing listing(ChannelId channel) {
-        return channels.find(channel).map(invokable::listing).orElse(InvokableChaincodes.Listing.EMPTY);
+    public ChaincodeListing listing(ChannelId channel) {
+        return channels.find(channel).map(invokable::listing).orElse(ChaincodeListing.EMPTY);
     }
 
     /** The states of the chaincodes that can be invoked in a channel. */

@@ -7,6 +7,7 @@ import static dev.grapevine.ledger.HandmadeChannel.PEER2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.definition.ChaincodeListing;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
 import dev.grapevine.chaincode.definition.LocalPackages;
 import dev.grapevine.chaincode.definition.PackageId;
@@ -187,13 +188,16 @@ class CachedDefinitionsTest implements InstalledPackages {
         }
         try (LedgerMoment moment = channel.served().moment()) {
             LocalPackages local = new LocalPackages(OWN, ids(), false);
-            assertThat(invokable.in(channel.served())).as(when).isEqualTo(InvokableChaincode.all(moment, local));
+            assertThat(invokable.in(channel.served()))
+                    .as(when)
+                    .isEqualTo(ChaincodeListing.of(moment, local).invokable());
             assertThat(invokable.listing(channel.served()).uninstalled())
                     .as(when)
-                    .isEqualTo(InvokableChaincode.uninstalled(moment, local));
+                    .isEqualTo(ChaincodeListing.of(moment, local).uninstalled());
             List<Object> stored = List.of(
                     StoredDefinition.of(CHAINCODE, moment),
-                    InvokableChaincode.all(moment, new LocalPackages(OWN, PACKAGES, false)));
+                    ChaincodeListing.of(moment, new LocalPackages(OWN, PACKAGES, false))
+                            .invokable());
             assertThat(byRevision.computeIfAbsent(moment.revision(), first -> stored))
                     .as(when)
                     .isEqualTo(stored);
