@@ -58,8 +58,12 @@ final class PrivateBatch {
     }
 
     Optional<PrivateSet> stored(SetId set) throws RocksDBException {
+        return storedBytes(set).flatMap(PrivateSet::read);
+    }
+
+    Optional<ByteString> storedBytes(SetId set) throws RocksDBException {
         byte[] bytes = removed.contains(set) ? null : TableRows.get(open, Table.PRIVATE_SETS, PrivateRows.set(set));
-        return Optional.ofNullable(bytes).map(UnsafeByteOperations::unsafeWrap).flatMap(PrivateSet::read);
+        return Optional.ofNullable(bytes).map(UnsafeByteOperations::unsafeWrap);
     }
 
     /** Returns the size of a write set's row, or else of its note; -1 if it has neither. */
@@ -85,6 +89,16 @@ final class PrivateBatch {
         removeNote(id);
         batch.put(open.of(Table.PRIVATE_SETS), PrivateRows.set(id), set.bytes().toByteArray());
         index(id, set.keyHashes(), expiry);
+    }
+
+    /** Replaces a stored write set by a part of it. Its expiry and the mentions of the remaining keys are there already. */
+    void shorten(SetId id, ByteString rest) throws RocksDBException {
+        if (note(id).isPresent()) {
+            // The note goes, and takes the mentions with it.
+            store(id, PrivateSet.read(rest).orElseThrow(), 0);
+        } else {
+            batch.put(open.of(Table.PRIVATE_SETS), PrivateRows.set(id), rest.toByteArray());
+        }
     }
 
     /** As {@link #store}, for a write set that has its row. The row is written only if the write set has lost keys since. */

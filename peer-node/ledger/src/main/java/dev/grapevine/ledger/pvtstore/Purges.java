@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.pvtstore;
 
-import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import dev.grapevine.ledger.form.KeyAccess;
@@ -138,20 +137,20 @@ final class Purges {
     }
 
     private void trim(PrivateBatch changes, SetId id) throws RocksDBException {
-        Optional<PrivateSet> set = changes.stored(id);
+        ByteString stored = changes.storedBytes(id).orElse(null);
+        PrivateSet.Parts parts = stored == null
+                ? null
+                : PrivateSet.split(stored, key -> !isPurged(id, key)).orElse(null);
         Optional<MissingNote> note = changes.note(id);
-        if (set.isPresent()) {
-            set.get().writes().stream()
-                    .filter(write -> isPurged(id, write.keyHash()))
-                    .forEach(write -> log(id, write.key(), write.keyHash()));
-            PrivateSet rest = set.get().only(key -> !isPurged(id, key));
+        if (stored != null && parts != null) {
+            PrivateSet purged = PrivateSet.read(parts.dropped()).orElse(PrivateSet.EMPTY);
+            purged.writes().forEach(write -> log(id, write.key(), write.keyHash()));
             // The mark of an earlier purge leads to a write set that lacks the key already.
-            if (rest.bytes().size() < set.get().bytes().size()) {
-                // The set's expiry is noted already.
-                changes.store(id, rest, 0);
+            if (parts.kept().size() < stored.size()) {
+                changes.shorten(id, parts.kept());
             }
             if (id.block() < block) {
-                changes.removeMentions(id, Sets.filter(set.get().keyHashes(), key -> isPurged(id, key)));
+                changes.removeMentions(id, purged.keyHashes());
             }
             Erasure.include(changes, id);
         } else if (note.isPresent()) {

@@ -12,6 +12,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.state.Height;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +60,23 @@ class ExpiryAndPurgeTest {
         channel.passUntil(second.block() + 4);
         assertThat(channel.given("short", second)).isEmpty();
         assertThat(channel.read("short", "k1")).isEmpty();
+    }
+
+    @Test
+    void aPurgeWritesNoRowForTheOtherKeysOfASetAndALaterPurgeStillFindsThem() throws Exception {
+        KVRWSet.Builder many = KVRWSet.newBuilder();
+        IntStream.range(0, 500).forEach(number -> many.mergeFrom(set("k" + number, "value")));
+        Height place = channel.write("ours", many.build());
+        long before = channel.chain.use(open -> open.db().getLatestSequenceNumber());
+
+        for (int number : List.of(499, 250, 0)) {
+            channel.purge("ours", "k" + number);
+            many.removeWrites(number);
+        }
+
+        long after = channel.chain.use(open -> open.db().getLatestSequenceNumber());
+        assertThat(after - before).isLessThan(100);
+        assertThat(channel.given("ours", place)).contains(many.build());
     }
 
     @Test

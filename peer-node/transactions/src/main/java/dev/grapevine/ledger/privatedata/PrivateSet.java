@@ -6,12 +6,12 @@ import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.ledger.form.KeyAccess;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 
 /** The private data that one transaction wrote to one collection: a serialised kvrwset.KVRWSet, whose bytes stay as they came. */
 public final class PrivateSet {
@@ -73,22 +73,53 @@ public final class PrivateSet {
 
     /** The same set with nothing but the writes of certain keys, which are given by their hashes. */
     public PrivateSet only(Predicate<ByteString> kept) {
-        Iterator<ByteString> written = writes.stream().map(Write::keyHash).iterator();
-        Iterator<ByteString> described = metadataKeys.iterator();
-        List<ByteString> rest = new ArrayList<>();
-        FieldCursor fields = new FieldCursor(bytes);
+        return split(bytes, kept).flatMap(parts -> read(parts.kept())).orElseThrow();
+    }
+
+    /** The two parts of a write set, each of which is a serialised write set. */
+    public record Parts(ByteString kept, ByteString dropped) {
+        @Override
+        public String toString() {
+            return "the parts of a private write set";
+        }
+    }
+
+    /**
+     * Divides the writes of a set that has been {@linkplain #read read} before by the hashes of their keys, without decoding or hashing the
+     * values. Fields other than writes are in neither part. Returns empty if the bytes are malformed.
+     */
+    public static Optional<Parts> split(ByteString set, Predicate<ByteString> isKept) {
+        List<ByteString> kept = new ArrayList<>();
+        List<ByteString> dropped = new ArrayList<>();
+        FieldCursor fields = new FieldCursor(set);
+        int keptFrom = 0;
+        int end = 0;
         while (fields.next()) {
-            boolean stays = fields.wireType() == FieldCursor.BYTES
-                    && switch (fields.number()) {
-                        case KVRWSet.WRITES_FIELD_NUMBER -> kept.test(written.next());
-                        case KVRWSet.METADATA_WRITES_FIELD_NUMBER -> kept.test(described.next());
-                        default -> false;
-                    };
-            if (stays) {
-                rest.add(fields.field());
+            ByteString field = fields.field();
+            boolean isWrite =
+                    fields.isBytes(KVRWSet.WRITES_FIELD_NUMBER) || fields.isBytes(KVRWSet.METADATA_WRITES_FIELD_NUMBER);
+            if (!isWrite || !isKept.test(Sha256.of(keyOf(fields.value())))) {
+                kept.add(set.substring(keptFrom, end));
+                keptFrom = end + field.size();
+                dropped.add(isWrite ? field : ByteString.EMPTY);
+            }
+            end += field.size();
+        }
+        kept.add(set.substring(keptFrom));
+        return fields.isWellFormed()
+                ? Optional.of(new Parts(ByteString.copyFrom(kept), ByteString.copyFrom(dropped)))
+                : Optional.empty();
+    }
+
+    /** The writes of values and of metadata have their keys in the same field. If it is repeated, the last one counts. */
+    private static ByteString keyOf(ByteString write) {
+        ByteString key = ByteString.EMPTY;
+        for (FieldCursor fields = new FieldCursor(write); fields.next(); ) {
+            if (fields.isBytes(KVWrite.KEY_FIELD_NUMBER)) {
+                key = fields.value();
             }
         }
-        return read(ByteString.copyFrom(rest)).orElseThrow();
+        return key;
     }
 
     @Override
