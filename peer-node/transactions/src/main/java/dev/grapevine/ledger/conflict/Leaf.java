@@ -1,14 +1,18 @@
 package dev.grapevine.ledger.conflict;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
 import dev.grapevine.base.Sha256;
-import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.form.KeyAccess;
-import dev.grapevine.ledger.state.Height;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.QueryReads;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
 
 /** Consecutive results of a query in the form that is hashed, a serialised kvrwset.QueryReads. The results are read once. */
 final class Leaf implements Iterator<ByteString> {
@@ -48,14 +52,25 @@ final class Leaf implements Iterator<ByteString> {
 
     /** By hand, because keys need not be text: hashes can get among the public ones. */
     private static ByteString serialise(KeyAccess.Read read) {
-        ByteString key =
-                read.key().isEmpty() ? ByteString.EMPTY : Fields.serialise(KVRead.KEY_FIELD_NUMBER, read.key());
-        Height version = read.version();
-        ByteString serialised = version == null
-                ? key
-                : key.concat(Fields.serialise(
-                        KVRead.VERSION_FIELD_NUMBER, version.toMessage().toByteString()));
-        return Fields.serialise(QueryReads.KV_READS_FIELD_NUMBER, serialised);
+        ByteString key = read.key();
+        Version version = read.version() == null ? null : read.version().toMessage();
+        int size = (key.isEmpty() ? 0 : CodedOutputStream.computeBytesSize(KVRead.KEY_FIELD_NUMBER, key))
+                + (version == null ? 0 : CodedOutputStream.computeMessageSize(KVRead.VERSION_FIELD_NUMBER, version));
+        byte[] bytes = new byte[CodedOutputStream.computeUInt32Size(QueryReads.KV_READS_FIELD_NUMBER, size) + size];
+        CodedOutputStream output = CodedOutputStream.newInstance(bytes);
+        try {
+            output.writeTag(QueryReads.KV_READS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+            output.writeUInt32NoTag(size);
+            if (!key.isEmpty()) {
+                output.writeBytes(KVRead.KEY_FIELD_NUMBER, key);
+            }
+            if (version != null) {
+                output.writeMessage(KVRead.VERSION_FIELD_NUMBER, version);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory cannot fail", e);
+        }
+        return UnsafeByteOperations.unsafeWrap(bytes);
     }
 
     /** Whether the leaf has taken as many results as it may. */

@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.conflict;
 
+import com.google.common.base.Preconditions;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
+import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.RangeQuery.Summary;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +45,21 @@ public final class MerkleSummary {
             }
             tree.add(hash);
         } while (leaf.isFollowed());
-        tree.finish();
-        return Optional.of(new Summary(maxDegree, tree.levels.size(), tree.top()));
+        return Optional.of(tree.finish());
+    }
+
+    /** The hash of a leaf with these results, of which there must be at least one. */
+    public static ByteString leaf(List<KeyAccess.Read> reads) {
+        ReadSequence results = ReadSequence.of(reads);
+        Preconditions.checkArgument(results.next(), "a leaf has results");
+        return new Leaf(results, reads.size()).hash();
+    }
+
+    /** Summarises results by the hashes of their {@linkplain #leaf leaves}. Each leaf but the last has one result more than the degree. */
+    public static Summary ofLeaves(int maxDegree, Iterable<ByteString> leaves) {
+        MerkleSummary tree = new MerkleSummary(Integer.toUnsignedLong(maxDegree));
+        leaves.forEach(tree::add);
+        return tree.finish();
     }
 
     private boolean isEmpty() {
@@ -71,7 +86,7 @@ public final class MerkleSummary {
         levels.set(level, new ArrayList<>());
     }
 
-    private void finish() {
+    private Summary finish() {
         for (int level = 0; level < levels.size() - 1; level++) {
             if (!levels.get(level).isEmpty()) {
                 moveUp(level);
@@ -80,5 +95,6 @@ public final class MerkleSummary {
         if (top().size() > degree) {
             moveUp(levels.size() - 1);
         }
+        return new Summary((int) degree, levels.size(), top());
     }
 }

@@ -1,10 +1,11 @@
 package dev.grapevine.ledger.simulator;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.conflict.MerkleSummary;
-import dev.grapevine.ledger.conflict.ReadSequence;
 import dev.grapevine.ledger.document.JsonWriter;
 import dev.grapevine.ledger.form.KeyAccess;
+import dev.grapevine.ledger.form.RangeQuery;
 import dev.grapevine.ledger.state.KeyCursor;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,11 @@ public final class RangeScan implements AutoCloseable {
     private final ByteString start;
     private final ByteString end;
     private final @Nullable DocumentState couchDb;
+    /** The hashes of the earlier results. A long range so keeps few objects alive. */
+    private final List<ByteString> leaves = new ArrayList<>();
+    /** The newest results, up to a full leaf. It is empty only before the first result. */
     private final List<KeyAccess.Read> reads = new ArrayList<>();
+
     private boolean exhausted;
     private boolean closed;
     /** The keys that the search for the bookmark has passed, which continues after a {@link RetryLaterException}. */
@@ -41,11 +46,19 @@ public final class RangeScan implements AutoCloseable {
     /** Takes the next result; false if there is none. */
     public boolean next() {
         if (!exhausted && keys.next()) {
+            if (reads.size() > DEGREE) {
+                leaves.add(MerkleSummary.leaf(reads));
+                reads.clear();
+            }
             reads.add(new KeyAccess.Read(keys.key(), keys.version()));
             return true;
         }
         exhausted = true;
         return false;
+    }
+
+    private long taken() {
+        return leaves.size() * (DEGREE + 1L) + reads.size();
     }
 
     public ByteString key() {
@@ -79,9 +92,9 @@ public final class RangeScan implements AutoCloseable {
         // Where totalQueryLimit has cut the page short, the bookmark stands behind the batch that was fetched from
         // CouchDB.
         long batch = couchDb.batchSize();
-        long fetched = Math.min((reads.size() + batch - 1) / batch * batch, pageSize > 0 ? pageSize : Long.MAX_VALUE);
+        long fetched = Math.min((taken() + batch - 1) / batch * batch, pageSize > 0 ? pageSize : Long.MAX_VALUE);
         boolean more = !exhausted;
-        for (; more && reads.size() + passed <= fetched; passed++) {
+        for (; more && taken() + passed <= fetched; passed++) {
             more = keys.next();
         }
         return more ? keys.key() : ByteString.copyFromUtf8(JsonWriter.escape(end.toStringUtf8()));
@@ -102,13 +115,16 @@ public final class RangeScan implements AutoCloseable {
                 .setStartKeyBytes(name.start())
                 .setEndKeyBytes(name.end())
                 .setItrExhausted(exhausted);
-        MerkleSummary.of(DEGREE, ReadSequence.of(reads))
-                .ifPresentOrElse(
-                        summary -> info.setReadsMerkleHashes(QueryReadsMerkleSummary.newBuilder()
-                                .setMaxDegree(summary.maxDegree())
-                                .setMaxLevel(summary.level())
-                                .addAllMaxLevelHashes(summary.hashes())),
-                        () -> addReads(info));
+        if (taken() <= DEGREE) {
+            addReads(info);
+        } else {
+            RangeQuery.Summary summary =
+                    MerkleSummary.ofLeaves(DEGREE, Iterables.concat(leaves, List.of(MerkleSummary.leaf(reads))));
+            info.setReadsMerkleHashes(QueryReadsMerkleSummary.newBuilder()
+                    .setMaxDegree(summary.maxDegree())
+                    .setMaxLevel(summary.level())
+                    .addAllMaxLevelHashes(summary.hashes()));
+        }
         return info.build();
     }
 
