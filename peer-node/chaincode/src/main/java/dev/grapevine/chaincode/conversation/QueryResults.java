@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.conversation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.Ropes;
 import dev.grapevine.base.time.ClaimedTime;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.simulator.RangeScan;
@@ -17,12 +18,11 @@ final class QueryResults {
     private QueryResults() {}
 
     private static ByteString keyAndValue(ByteString namespace, ByteString key, ByteString value) {
-        return KV.newBuilder()
+        return Ropes.of(KV.newBuilder()
                 .setNamespaceBytes(namespace)
                 .setKeyBytes(key)
                 .setValue(value)
-                .build()
-                .toByteString();
+                .build());
     }
 
     static OpenQuery.Results of(RangeScan range, Simulator simulator, ByteString namespace, MemoryAccount memory) {
@@ -32,7 +32,7 @@ final class QueryResults {
                 if (!range.next()) {
                     return null;
                 }
-                // The simulator keeps the key for the read set.
+                // The simulator may keep the key for the read set.
                 long unused = memory.charge(range.key().size());
                 ByteString result = keyAndValue(namespace, range.key(), simulator.rangeValue(range.value()));
                 range.release();

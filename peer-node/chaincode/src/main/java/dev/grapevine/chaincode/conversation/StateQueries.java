@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.conversation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.large.Ropes;
 import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.query.Query;
@@ -226,7 +227,7 @@ final class StateQueries implements AutoCloseable {
 
     /** The results stay charged while they are copied. */
     private ByteString send(QueryResponse answer) {
-        ByteString payload = answer.toByteString();
+        ByteString payload = Ropes.of(answer);
         if (!answer.getHasMore()) {
             close(answer.getId());
         }

@@ -18,6 +18,9 @@ public final class StateKeys {
     private static final byte SEPARATOR = 0;
     private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
+    /** A value of this size stays in the array of its row. */
+    private static final int SHARED_BYTES = 64 << 10;
+
     private StateKeys() {}
 
     /** Qualified name of the space, a zero, the key. */
@@ -101,7 +104,7 @@ public final class StateKeys {
         int start = version + Integer.BYTES;
         int size = value.length - start - metadata;
         return new StateEntry(
-                size < LargeArrays.LARGE
+                size < SHARED_BYTES
                         ? ByteString.copyFrom(value, start + metadata, size)
                         : UnsafeByteOperations.unsafeWrap(value, start + metadata, size),
                 ByteString.copyFrom(value, start, metadata),

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Consecutive public keys in a snapshot. They are read in chunks, so that no iterator stays open while a chaincode thinks. */
 final class SnapshotScan extends EntryCursor {
+    private static final ByteString LEAST_SUFFIX = ByteString.fromHex("00");
+
     private final BlockStore chain;
     private final StateSnapshot snapshot;
     private final ByteString namespace;
@@ -41,17 +43,20 @@ final class SnapshotScan extends EntryCursor {
         return chunk.poll();
     }
 
-    /** Returns the first key that is left. A large value is never read ahead. */
+    /** Returns where the next chunk begins. A large value is never read ahead, and a full chunk does not load the row behind it. */
     private Optional<ByteString> readChunk(StateCursor rows) {
-        for (long bytes = 0; rows.next(); bytes += chunk.getLast().size()) {
+        for (long bytes = 0; rows.next(); ) {
+            ByteString key = rows.key();
             int size = rows.rowSize();
-            if (chunk.size() == StateSnapshot.CHUNK
-                    || bytes >= StateSnapshot.CHUNK_BYTES
-                    || (size > ReadTurns.SMALL_VALUE && !chunk.isEmpty())) {
-                return Optional.of(rows.key());
+            if (size > ReadTurns.SMALL_VALUE && !chunk.isEmpty()) {
+                return Optional.of(key);
             }
             snapshot.turns().admit(size);
-            chunk.add(new KeyedEntry(rows.key(), rows.entry()));
+            chunk.add(new KeyedEntry(key, rows.entry()));
+            bytes += chunk.getLast().size();
+            if (chunk.size() == StateSnapshot.CHUNK || bytes >= StateSnapshot.CHUNK_BYTES) {
+                return Optional.of(key.concat(LEAST_SUFFIX));
+            }
         }
         return Optional.empty();
     }
