@@ -149,6 +149,13 @@ final class KeyHistory implements Iterator<KeyModification> {
                 write.isDeletion());
     }
 
+    /** Whether a transaction is small, and its block has just been read. */
+    private boolean isAtHand(Height place) {
+        List<ByteString> transactions = place.block() == lastBlock ? lastTransactions.get() : null;
+        return transactions != null
+                && transactions.get((int) place.transaction()).size() <= ReadTurns.SMALL_VALUE;
+    }
+
     private List<ByteString> transactions(long block) {
         List<ByteString> transactions = block == lastBlock ? lastTransactions.get() : null;
         if (transactions == null) {
@@ -196,7 +203,9 @@ final class KeyHistory implements Iterator<KeyModification> {
                         rows.prev()) {
                     Height place = StateKeys.place(rows.key());
                     int size = rows.value(new byte[1]);
-                    if (readsAhead && !changes.isEmpty() && (size == 0 || size > ReadTurns.SMALL_VALUE)) {
+                    if (readsAhead
+                            && !changes.isEmpty()
+                            && (size == 0 ? !isAtHand(place) : size > ReadTurns.SMALL_VALUE)) {
                         break;
                     }
                     snapshot.turns().admit(size);
