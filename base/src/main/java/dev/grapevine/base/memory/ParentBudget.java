@@ -2,6 +2,7 @@ package dev.grapevine.base.memory;
 
 import dev.grapevine.base.memory.Account.Area;
 import dev.grapevine.base.memory.Account.Role;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +31,20 @@ public final class ParentBudget {
 
     private final Map<Account, Quota> byAccount = new EnumMap<>(Account.class);
     private final List<Quota> quotas;
+    /** The same accounts in groups, since a long query adds them up for each result. */
+    private final Map<Area, Map<Role, List<Quota>>> groups = new EnumMap<>(Area.class);
+
     private volatile long heap;
 
     /** Creates a budget for a heap of the given size, with as much memory for direct buffers, as in the JVM. */
     public ParentBudget(long heap) {
         this.heap = heap;
         for (Account account : Account.values()) {
-            byAccount.put(account, new Quota(this, account));
+            Quota quota = new Quota(this, account);
+            byAccount.put(account, quota);
+            groups.computeIfAbsent(account.area(), area -> new EnumMap<>(Role.class))
+                    .computeIfAbsent(account.role(), role -> new ArrayList<>())
+                    .add(quota);
         }
         this.quotas = List.copyOf(byAccount.values());
     }
@@ -85,11 +93,9 @@ public final class ParentBudget {
 
     private long used(Area area, Role role) {
         long sum = 0;
-        for (Quota quota : quotas) {
-            if (quota.account().area() == area && quota.account().role() == role) {
-                // A queue of blocks exceeds its limit by a large block, which has been charged as such already.
-                sum += role == Role.COMMITS ? Math.min(quota.used(), quota.limit()) : quota.used();
-            }
+        for (Quota quota : groups.getOrDefault(area, Map.of()).getOrDefault(role, List.of())) {
+            // A queue of blocks exceeds its limit by a large block, which has been charged as such already.
+            sum += role == Role.COMMITS ? Math.min(quota.used(), quota.limit()) : quota.used();
         }
         return sum;
     }
