@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.index;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.IndexCatalog.Declaration;
 import dev.grapevine.ledger.query.IndexDefinition;
@@ -34,6 +35,9 @@ final class IndexBuilder {
 
     private static final int SLICE_BYTES = 1 << 20;
 
+    /** A row that gets no entry takes only this much of a slice. */
+    private static final int SKIPPED_BYTES = 128;
+
     private final ChannelId channel;
     private final RocksStateStore state;
     private final IndexCatalog catalog;
@@ -63,7 +67,11 @@ final class IndexBuilder {
         });
         Map<ByteString, StoredIndex> missing = wanted(declarations);
         for (StoredIndex index : maintained.all()) {
-            if (missing.remove(index.id()) == null && !index.definition().isPrimary()) {
+            // A primary index stays although nobody has asked for it since the start, unless its layout is outdated.
+            if (missing.remove(index.id()) == null
+                    && !index.id()
+                            .equals(StoredIndex.of(index.space(), IndexDefinition.PRIMARY)
+                                    .id())) {
                 maintained.drop(index);
             }
         }
@@ -123,13 +131,16 @@ final class IndexBuilder {
             StoredIndex.enclosePrivateEntries(write);
         }
         long[] room = {SLICE_BYTES};
-        try (ReadOptions now = new ReadOptions()) {
-            return rest.read(write.open(), now.setFillCache(false), new SizedRows(size -> {}), (position, row) -> {
+        try (ReadOptions now = new ReadOptions();
+                HashWalk hashes = new HashWalk(write.open(), now.setFillCache(false), index.space())) {
+            return rest.read(write.open(), now, new SizedRows(size -> {}), (position, row) -> {
                         StateWrite.Value value = values.decode(position, row);
                         if (value != null) {
-                            MaintainedIndexes.update(write, List.of(index), null, value);
+                            Document document = MaintainedIndexes.document(
+                                    value, index.definition().isPrimary());
+                            index.update(write, value, null, document, index.hasCopies() ? hashes.at(position) : null);
                         }
-                        room[0] -= Math.max(row.length, SLICE_BYTES / SLICE);
+                        room[0] -= Math.max(row.length, value == null ? SKIPPED_BYTES : SLICE_BYTES / SLICE);
                         return room[0] > 0;
                     })
                     .map(last -> rest.after(last).span().from());

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.index;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.statedb.StateParticipant;
 import dev.grapevine.ledger.statedb.StateWrite;
@@ -64,23 +65,79 @@ final class MaintainedIndexes implements StateParticipant {
     @Override
     public void follow(StateWrite write) throws RocksDBException {
         if (write.isClearing()) {
-            // An empty index is the complete index of an empty state. Private values outlast a rebuild, and so do their
-            // entries.
-            StoredIndex.removePublicEntries(write);
+            clear(write);
         }
-        List<StateWrite.Value> changes = bySpace.isEmpty() ? List.of() : write.values(bySpace::containsKey);
-        for (StateWrite.Value change : changes) {
-            StateWrite.Value stored = new ValueRows(change.space()).current(write.open(), change.key());
-            update(write, bySpace.getOrDefault(change.space(), List.of()), stored, change);
+        if (bySpace.isEmpty()) {
+            return;
         }
-        if (changes.stream().anyMatch(change -> !change.space().isPublic())) {
+        Map<Space, Map<ByteString, StateEntry>> hashes =
+                write.hashes(space -> !withCopies(space).isEmpty());
+        boolean isPrivate = false;
+        for (StateWrite.Value change : write.values(bySpace::containsKey)) {
+            ValueRows rows = new ValueRows(change.space());
+            List<StoredIndex> indexes = bySpace.getOrDefault(change.space(), List.of());
+            ByteString position = rows.position(change.key());
+            Map<ByteString, StateEntry> changed = hashes.get(change.space());
+            StateEntry hashed = changed == null ? null : changed.remove(position);
+            if (hashed == null && indexes.stream().anyMatch(StoredIndex::hasCopies)) {
+                hashed = rows.hashed(write.open(), position);
+            }
+            update(write, indexes, rows.current(write.open(), position), change, hashed);
+            isPrivate |= !change.space().isPublic();
+        }
+        for (var collection : hashes.entrySet()) {
+            isPrivate |= renewCopies(write, collection.getKey(), collection.getValue());
+        }
+        if (isPrivate) {
             StoredIndex.enclosePrivateEntries(write);
         }
     }
 
-    /** @param before null if the key had no value, or no entries yet */
-    static void update(
-            StateWrite write, List<StoredIndex> indexes, StateWrite.@Nullable Value before, StateWrite.Value after)
+    /**
+     * An empty index is the complete index of an empty state. Private values outlast a rebuild, and so do their entries. Copies of the state do
+     * not, so those indexes are built again.
+     */
+    private void clear(StateWrite write) throws RocksDBException {
+        StoredIndex.removePublicEntries(write);
+        for (StoredIndex index : all()) {
+            if (index.hasCopies()) {
+                index.removeEntries(write);
+                IndexNotes.add(write, index);
+            }
+        }
+    }
+
+    private List<StoredIndex> withCopies(Space space) {
+        return bySpace.getOrDefault(space, List.of()).stream()
+                .filter(StoredIndex::hasCopies)
+                .toList();
+    }
+
+    /** Follows the hashes that change without their values, because those are missing or only metadata is written. Returns whether it wrote. */
+    private boolean renewCopies(StateWrite write, Space collection, Map<ByteString, StateEntry> hashes)
+            throws RocksDBException {
+        List<StoredIndex> indexes = withCopies(collection);
+        boolean hasWritten = false;
+        for (var hash : hashes.entrySet()) {
+            StateWrite.Value stored = new ValueRows(collection).current(write.open(), hash.getKey());
+            if (stored != null) {
+                update(write, indexes, null, stored, hash.getValue());
+                hasWritten = true;
+            }
+        }
+        return hasWritten;
+    }
+
+    /**
+     * @param before null if the key had no value, or its entry cannot have changed
+     * @param hashed as in {@link StoredIndex#update}; only indexes with copies need it
+     */
+    private static void update(
+            StateWrite write,
+            List<StoredIndex> indexes,
+            StateWrite.@Nullable Value before,
+            StateWrite.Value after,
+            @Nullable StateEntry hashed)
             throws RocksDBException {
         // The order of the keys does not depend on the values, which then need not be parsed.
         boolean keysOnly = indexes.stream().allMatch(index -> index.definition().isPrimary());
@@ -88,7 +145,7 @@ final class MaintainedIndexes implements StateParticipant {
         List<Optional<ByteString>> old = entries(indexes, after.key(), document(before, keysOnly));
         Document current = document(after, keysOnly);
         for (int index = 0; index < indexes.size(); index++) {
-            indexes.get(index).update(write, after.key(), old.get(index).orElse(null), current);
+            indexes.get(index).update(write, after, old.get(index).orElse(null), current, hashed);
         }
     }
 
@@ -101,7 +158,7 @@ final class MaintainedIndexes implements StateParticipant {
                 .toList();
     }
 
-    private static @Nullable Document document(StateWrite.@Nullable Value value, boolean keysOnly) {
+    static @Nullable Document document(StateWrite.@Nullable Value value, boolean keysOnly) {
         return value == null || value.value().isEmpty()
                 ? null
                 : new Document(value.key(), keysOnly ? ByteString.EMPTY : value.value());

@@ -61,10 +61,7 @@ final class StoredDocuments implements Documents {
             return Optional.empty();
         }
         return Optional.of(new RowCursor(
-                snapshot,
-                new RowRange(index.table(), index.id(), span),
-                (open, moment, reader, entry, row) -> values.visible(open, moment, reader, StoredIndex.key(entry, row)),
-                lateEntries(definition)));
+                snapshot, new RowRange(index.table(), index.id(), span), values::indexed, lateEntries(definition)));
     }
 
     private Map<ByteString, KeyedEntry> lateEntries(IndexDefinition index) {

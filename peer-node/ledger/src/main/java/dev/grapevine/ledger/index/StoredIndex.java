@@ -9,13 +9,14 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateWrite;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
  * The entries of an index in the database. A row's key is the index's id followed by the entry; its value is the length of the document's key,
- * with which the entry ends.
+ * with which the entry ends. A {@link PrimaryRow} has more.
  *
  * @param id follows from the space and the layout, so definitions that differ only in their names share their entries
  */
@@ -25,8 +26,12 @@ record StoredIndex(ByteString id, Space space, IndexDefinition definition) {
     private static final ByteString ENTRIES = ByteString.fromHex("01");
     private static final ByteString BEHIND_ALL = ByteString.fromHex("02");
 
+    /** Up to format 13 this was empty, and the rows had no copies. */
+    private static final String PRIMARY_LAYOUT = "copies";
+
     static StoredIndex of(Space space, IndexDefinition definition) {
-        ByteString hash = Sha256.of(space.qualifiedName(), ENTRIES, ByteString.copyFromUtf8(definition.layout()));
+        String layout = definition.isPrimary() ? PRIMARY_LAYOUT : definition.layout();
+        ByteString hash = Sha256.of(space.qualifiedName(), ENTRIES, ByteString.copyFromUtf8(layout));
         return new StoredIndex(ENTRIES.concat(hash.substring(0, HASH_BYTES)), space, definition);
     }
 
@@ -34,21 +39,39 @@ record StoredIndex(ByteString id, Space space, IndexDefinition definition) {
         return space.isPublic() ? Table.INDEXES : Table.PRIVATE_INDEXES;
     }
 
-    /** The document's key in a row of this index. It is copied, because a read set would otherwise keep the whole entry. */
-    static ByteString key(ByteString entry, byte[] row) {
-        return ByteString.copyFrom(
-                entry.substring(entry.size() - Ints.fromByteArray(row)).asReadOnlyByteBuffer());
+    /** Whether the rows are {@link PrimaryRow}s. */
+    boolean hasCopies() {
+        return definition.isPrimary() && !space.isPublic();
     }
 
-    /** Replaces the old entry of a key, if it had one. The document is null if the key is deleted. */
-    void update(StateWrite write, ByteString key, @Nullable ByteString old, @Nullable Document after)
+    /** The document's key in a row of this index. It is copied, because a read set would otherwise keep the whole entry. */
+    static ByteString key(ByteString entry, byte[] row) {
+        int start = entry.size() - Ints.fromByteArray(row);
+        return start == 0 ? entry : ByteString.copyFrom(entry.substring(start).asReadOnlyByteBuffer());
+    }
+
+    /**
+     * Replaces the old entry of a key, if it had one.
+     *
+     * @param after null if the key is deleted
+     * @param hashed the state's entry for the hash of a private key after this write; null if there is none
+     */
+    void update(
+            StateWrite write,
+            StateWrite.Value value,
+            @Nullable ByteString old,
+            @Nullable Document after,
+            @Nullable StateEntry hashed)
             throws RocksDBException {
-        ByteString entry = after == null || !definition.admits(after) ? null : definition.entry(key, after);
+        ByteString entry = after == null || !definition.admits(after) ? null : definition.entry(value.key(), after);
         if (old != null && !old.equals(entry)) {
             write.batch().delete(write.open().of(table()), id.concat(old).toByteArray());
         }
         if (entry != null) {
-            write.batch().put(write.open().of(table()), id.concat(entry).toByteArray(), Ints.toByteArray(key.size()));
+            byte[] row = hasCopies()
+                    ? PrimaryRow.of(value, hashed)
+                    : Ints.toByteArray(value.key().size());
+            write.batch().put(write.open().of(table()), id.concat(entry).toByteArray(), row);
         }
     }
 

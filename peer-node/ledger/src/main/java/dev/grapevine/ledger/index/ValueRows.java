@@ -44,11 +44,35 @@ record ValueRows(Space space) {
                 : null;
     }
 
-    /** The value that the database has for a key now; null if it has none. */
-    StateWrite.@Nullable Value current(RocksTables open, ByteString key) throws RocksDBException {
-        ByteString position = position(key);
+    /** The value that the database has at a position now; null if it has none. */
+    StateWrite.@Nullable Value current(RocksTables open, ByteString position) throws RocksDBException {
         byte[] row = open.db().get(open.of(table()), StateKeys.entry(space, position));
         return row == null ? null : decode(position, row);
+    }
+
+    /** The entry that the state has for the hash of a private key now; null if it has none. */
+    @Nullable
+    StateEntry hashed(RocksTables open, ByteString keyHash) throws RocksDBException {
+        byte[] row = open.db().get(open.of(Table.STATE), StateKeys.entry(space, keyHash));
+        return row == null ? null : StateKeys.entry(row);
+    }
+
+    /** The entry that a query sees for a row of an index; null if it sees none. */
+    @Nullable
+    KeyedEntry indexed(RocksTables open, ReadOptions moment, SizedRows reader, ByteString entry, byte[] row)
+            throws RocksDBException {
+        ByteString key = StoredIndex.key(entry, row);
+        StateEntry copy = PrimaryRow.copyIn(row);
+        if (copy == null) {
+            return visible(open, moment, reader, key);
+        }
+        if (!copy.value().isEmpty()) {
+            return new KeyedEntry(key, copy);
+        }
+        byte[] large = reader.get(open, moment, table(), StateKeys.entry(space, position(key)));
+        return large == null
+                ? null
+                : new KeyedEntry(key, new StateEntry(PrivateRows.valueOf(large), copy.metadata(), copy.version()));
     }
 
     /** The entry that a query sees for a key; null if it sees none. */

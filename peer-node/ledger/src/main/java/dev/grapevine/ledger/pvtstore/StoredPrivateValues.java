@@ -155,7 +155,9 @@ final class StoredPrivateValues implements PrivateValues {
 
     @Override
     public void requireNotPurged(Space collection, KeyedEntry found) {
-        StateEntry unused = unlessPurged(collection, Sha256.of(found.key()), found.entry());
+        if (tables.lastPurge >= snapshot.height()) {
+            StateEntry unused = unlessPurged(collection, Sha256.of(found.key()), found.entry());
+        }
     }
 
     @Override

@@ -5,7 +5,10 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.SnapshotPart;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.ledger.store.ValidatedBlock;
@@ -128,5 +131,31 @@ public final class StateWrite {
             }
         });
         return values;
+    }
+
+    /** The entries that this write gives to the key hashes of the wanted collections, in new maps. An expiry is a deletion. */
+    public Map<Space, Map<ByteString, StateEntry>> hashes(Predicate<Space> wanted) {
+        Map<Space, Map<ByteString, StateEntry>> hashes = new HashMap<>();
+        if (block != null) {
+            block.updates().spaces().forEach((space, entries) -> {
+                if (!space.isPublic() && wanted.test(space)) {
+                    hashes.put(space, new HashMap<>(entries));
+                }
+            });
+            StateEntry deletion = StateEntry.deletion(Height.ofBlock(block.number()));
+            for (Expiry expired : block.expired()) {
+                if (wanted.test(expired.space())) {
+                    hashes.computeIfAbsent(expired.space(), _ -> new HashMap<>())
+                            .put(expired.key(), deletion);
+                }
+            }
+        }
+        for (StoreView.StateRecord record : imported) {
+            Space space = Space.ofQualifiedName(record.space());
+            if (!space.isPublic() && wanted.test(space)) {
+                hashes.computeIfAbsent(space, _ -> new HashMap<>()).put(record.key(), record.entry());
+            }
+        }
+        return hashes;
     }
 }
