@@ -7,6 +7,7 @@ import dev.grapevine.laboratory.bench.HistoryCommand;
 import dev.grapevine.laboratory.bench.ValidateCommand;
 import dev.grapevine.laboratory.bench.availability.AvailabilityCommand;
 import dev.grapevine.laboratory.bench.data.DataCommand;
+import dev.grapevine.laboratory.bench.features.FeaturesCommand;
 import dev.grapevine.laboratory.bench.network.DistanceCommand;
 import dev.grapevine.laboratory.bench.network.NetworkCommand;
 import dev.grapevine.laboratory.bench.processes.ProcessesCommand;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Command;
             AvailabilityCommand.class,
             NetworkCommand.class,
             DistanceCommand.class,
+            FeaturesCommand.class,
             DataCommand.class,
             DevBenchCommand.class
         },

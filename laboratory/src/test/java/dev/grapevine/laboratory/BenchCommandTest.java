@@ -223,6 +223,25 @@ class BenchCommandTest {
                 .isGreaterThan(100);
     }
 
+    @Test
+    @Tag("full")
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(600)
+    void everyFeatureGivesTheRightAnswerAndIsTimed() {
+        JsonNode report = measured("bench features --scale 1 --no-warm-up --json".split(" "));
+
+        assertThat(report.get("rows")).hasSizeGreaterThan(50).allSatisfy(row -> {
+            assertThat(row.get("wall_ms").asDouble()).as(row.toString()).isPositive();
+            assertThat(row.get("cpu_with_jit_ms").asDouble())
+                    .as(row.toString())
+                    .isPositive()
+                    .isGreaterThanOrEqualTo(row.get("cpu_ms").asDouble());
+        });
+        assertThat(report.has("geometric_mean"))
+                .as("there is no Go peer to compare with")
+                .isFalse();
+    }
+
     private static JsonNode measured(String... arguments) {
         String path = System.getProperty("java.class.path");
         // The node wants the log of the command, not that of the tests.

@@ -32,7 +32,7 @@ class CommandRulesTest {
         // These are general words, whose object follows from the command.
         assertThat(labels.keySet())
                 .filteredOn(name -> labels.get(name).size() > 1)
-                .containsExactlyInAnyOrder("--from", "--keep", "--output", "--policy", "--private", "--rate");
+                .containsExactlyInAnyOrder("--from", "--keep", "--only", "--output", "--policy", "--private", "--rate");
     }
 
     @Test

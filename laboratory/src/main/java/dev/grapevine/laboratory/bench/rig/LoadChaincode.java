@@ -16,7 +16,9 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,6 +33,7 @@ import org.hyperledger.fabric.protos.peer.QueryStateNext;
 import org.hyperledger.fabric.protos.peer.WriteBatchState;
 import org.hyperledger.fabric.protos.peer.WriteRecord;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A chaincode service whose every transaction reads a key that does not exist, and writes keys of its own. It runs on a scripted shim,
@@ -86,15 +89,30 @@ public final class LoadChaincode implements AutoCloseable {
     private final AtomicLong historyResults = new AtomicLong();
 
     public LoadChaincode(Writes writes, Endpoint address) throws IOException {
+        this(writes, null, address, new TreeMap<>());
+    }
+
+    /** Serves another script under the same name, with index definitions by their paths below {@code META-INF}. */
+    public LoadChaincode(ScriptedShim.Script script, Endpoint address, SortedMap<String, ByteString> indexes)
+            throws IOException {
+        this(new Writes(0, 0, 0), script, address, indexes);
+    }
+
+    private LoadChaincode(
+            Writes writes,
+            ScriptedShim.@Nullable Script script,
+            Endpoint address,
+            SortedMap<String, ByteString> indexes)
+            throws IOException {
         this.writes = writes;
-        this.file = ServicePackage.of(NAME, "{\"address\":\"" + address + "\",\"dial_timeout\":\"10s\"}");
+        this.file = ServicePackage.of(NAME, "{\"address\":\"" + address + "\",\"dial_timeout\":\"10s\"}", indexes);
         String id = PackageId.of(NAME, file).text();
         this.server = NettyServerBuilder.forAddress(address.toListen())
                 // Fabric's Go shim permits pings at this interval.
                 .permitKeepAliveTime(1, TimeUnit.MINUTES)
                 .permitKeepAliveWithoutCalls(true)
                 .directExecutor()
-                .addService(ScriptedShim.service(peer -> connect(id, peer)))
+                .addService(ScriptedShim.service(peer -> connect(id, script == null ? ownScript() : script, peer)))
                 .build()
                 .start();
     }
@@ -139,16 +157,20 @@ public final class LoadChaincode implements AutoCloseable {
         return collections.build();
     }
 
-    private ScriptedShim connect(String id, StreamObserver<ChaincodeMessage> peer) {
+    private ScriptedShim.Script ownScript() {
         AtomicBoolean hangs = new AtomicBoolean();
-        ScriptedShim shim = new ScriptedShim(call -> {
+        return call -> {
             if (hangs.get()) {
                 return new CompletableFuture<>();
             }
             hangs.set(call.argument(0).equals(HANG));
             return run(call)
                     .thenApply(last -> Invocation.success(call.argument(0).equals(READ) ? last : ByteString.EMPTY));
-        });
+        };
+    }
+
+    private static ScriptedShim connect(String id, ScriptedShim.Script script, StreamObserver<ChaincodeMessage> peer) {
+        ScriptedShim shim = new ScriptedShim(script);
         CompletableFuture<Void> unused = shim.ended().thenAccept(status -> {
             if (status.isOk()) {
                 peer.onCompleted();

@@ -132,7 +132,7 @@ public record ValidChains(Path folder, NetworkDescription network) {
         return "asset-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 
-    static ByteString newValue(int bytes) {
+    public static ByteString newValue(int bytes) {
         byte[] value = new byte[bytes];
         ThreadLocalRandom.current().nextBytes(value);
         return UnsafeByteOperations.unsafeWrap(value);
