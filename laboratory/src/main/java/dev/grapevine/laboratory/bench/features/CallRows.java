@@ -20,7 +20,7 @@ final class CallRows {
     private static final int FEW = 10;
 
     /** The peer with rich queries has no warm-up, so it gets more rounds. */
-    private static final int ROUNDS_OF_RICH_QUERIES = 8;
+    private static final int ROUNDS_OF_RICH_QUERIES = 6;
 
     private CallRows() {}
 

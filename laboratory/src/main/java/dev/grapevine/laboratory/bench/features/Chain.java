@@ -16,7 +16,8 @@ enum Chain {
     /** Its private data must reach the follower. */
     GOSSIP,
     SNAPSHOTS,
-    DOCUMENTS;
+    DOCUMENTS,
+    REBUILT;
 
     static final int FULL_BLOCK = 100;
 

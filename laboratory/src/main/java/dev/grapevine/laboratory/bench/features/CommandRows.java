@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The rows that time the {@code grapevine} command beside Fabric's {@code peer} and {@code cryptogen}. */
 final class CommandRows {
-    private static final int ROUNDS = 6;
+    private static final int ROUNDS = 4;
 
     /** An organisation has four peers, ten users and an administrator. */
     private static final int IDENTITIES = 15;

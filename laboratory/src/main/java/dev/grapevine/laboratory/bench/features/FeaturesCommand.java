@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "features",
         description = {
             "Measure the wall time and the CPU time of single operations: calls, Deliver, commits, gossip, snapshots, starts, commands, rich queries and the libraries.",
-            "With --peer-binary, a Go peer of v3.1 does the same work in turns, and the report ends with the geometric mean of the CPU ratios. It needs Linux, and about five minutes."
+            "With --peer-binary, a Go peer of v3.1 does the same work in turns, and the report ends with the geometric mean of the CPU ratios. It needs Linux, and about six minutes."
         },
         mixinStandardHelpOptions = true)
 public final class FeaturesCommand implements Callable<Integer> {

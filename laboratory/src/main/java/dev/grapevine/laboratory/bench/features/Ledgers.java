@@ -75,15 +75,17 @@ final class Ledgers {
                         .mapToObj(change -> write(Chain.STATE, CHANGED_KEY, 1, number -> value())));
     }
 
-    /** Fills {@link Chain#SMALL_BLOCKS} or {@link Chain#LARGE_BLOCKS} with blocks that write one key each. */
+    /** Fills {@link Chain#SMALL_BLOCKS} or {@link Chain#LARGE_BLOCKS}. */
     Client withBlocks(Chain chain) {
+        return filled(chain.name(), chain, () -> blocks(chain));
+    }
+
+    /** Returns transactions that write one key each. Only those of {@link Chain#LARGE_BLOCKS} are large. */
+    Stream<Endorsed> blocks(Chain chain) {
         boolean large = chain == Chain.LARGE_BLOCKS;
         int bytes = large ? LoadChaincode.LARGE_BYTES : FeatureScript.VALUE_BYTES;
-        return filled(
-                chain.name(),
-                chain,
-                () -> IntStream.range(0, stand.size().of(large ? LARGE_BLOCKS : SMALL_BLOCKS))
-                        .mapToObj(block -> write(chain, block, 1, number -> ValidChains.newValue(bytes))));
+        return IntStream.range(0, stand.size().of(large ? LARGE_BLOCKS : SMALL_BLOCKS))
+                .mapToObj(block -> write(chain, block, 1, number -> ValidChains.newValue(bytes)));
     }
 
     /** Returns a peer with rich queries, once it has at least this many JSON documents. */

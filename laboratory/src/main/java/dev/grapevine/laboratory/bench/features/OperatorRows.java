@@ -100,16 +100,14 @@ final class OperatorRows {
         return cost;
     }
 
-    /** A peer that has joined from a snapshot cannot rebuild, so a further peer takes the small blocks for this. */
+    /** The peer knows no other, so its gateway cannot pass the read on before its own state is rebuilt. */
     private static Cost rebuild(Stand stand) {
-        Chain chain = Chain.SMALL_BLOCKS;
+        Chain chain = Chain.REBUILT;
         int blocks = stand.size().of(Ledgers.SMALL_BLOCKS);
-        stand.ledgers().withBlocks(chain);
         List<String> command;
         try (Client peer = stand.start(Stand.Role.REBUILT)) {
-            stand.install(peer);
-            stand.join(peer, chain);
-            peer.awaitCommit(chain, stand.ledgers().newest(chain));
+            stand.deploy(peer, chain);
+            stand.ledgers().commit(peer, chain, stand.ledgers().blocks(chain));
             command = CommandRows.line(stand, peer.peer().variables(), "peer node rebuild-dbs", "node rebuild-dbs");
         }
         Cost offline = Cost.ofCommand(command, "");

@@ -63,8 +63,7 @@ record Row(String name, Kind kind, int rounds, Predicate<Stand> applies, Functio
         try {
             return round.apply(stand);
         } catch (RuntimeException e) {
-            String reason = e instanceof CommandFailure ? e.getMessage() : e.toString();
-            throw new CommandFailure((stand.isGo() ? "Go: " : "Grapevine: ") + reason, e);
+            throw new CommandFailure(stand.isGo() ? "Go" : "Grapevine", e);
         }
     }
 

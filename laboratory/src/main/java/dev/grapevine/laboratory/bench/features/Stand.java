@@ -237,14 +237,10 @@ final class Stand implements AutoCloseable {
         peer.system().join(Input.read(genesis(chain)));
     }
 
-    void install(Client peer) {
-        chaincode.installOn(peer.peer());
-    }
-
     /** Joins a peer to a channel, and defines the chaincode there. The approval fails until the orderer has elected itself. */
     void deploy(Client peer, Chain chain) {
         join(peer, chain);
-        install(peer);
+        chaincode.installOn(peer.peer());
         int pushes = chain == Chain.GOSSIP ? 1 : 0;
         var definition = chaincode.definition(List.of(admin.mspId()), pushes, pushes);
         LifecycleClient lifecycle = new LifecycleClient(peer.connection(), chain.channel());
