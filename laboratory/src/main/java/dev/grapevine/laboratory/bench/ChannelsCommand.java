@@ -1,9 +1,6 @@
 package dev.grapevine.laboratory.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.laboratory.bench.rig.Await;
 import dev.grapevine.laboratory.bench.rig.ChainLoad;
@@ -12,6 +9,7 @@ import dev.grapevine.laboratory.bench.rig.LoadChaincode;
 import dev.grapevine.laboratory.bench.rig.Peer;
 import dev.grapevine.laboratory.bench.rig.ProcessLoad;
 import dev.grapevine.laboratory.bench.rig.RunningOrderer;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
@@ -82,17 +80,13 @@ public final class ChannelsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (count < 1 || blocks < 1) {
-            throw new WrongUsage("--channels and --blocks must be at least 1");
-        }
-        if (privateMebibytes < 0 || privateMebibytes > MAX_PRIVATE_MEBIBYTES) {
-            throw new WrongUsage("--private must be between 0 and " + MAX_PRIVATE_MEBIBYTES);
-        }
+        Usage.require(count >= 1 && blocks >= 1, "--channels and --blocks must be at least 1");
+        Usage.requireRange("--private", privateMebibytes, 0, MAX_PRIVATE_MEBIBYTES);
         boolean byPeer = privateMebibytes > 0;
         boolean idle = !outage.isZero();
-        if (outage.isNegative() || (idle && byPeer)) {
-            throw new WrongUsage("--outage must not be negative, and cannot be combined with --private");
-        }
+        Usage.require(
+                !outage.isNegative() && !(idle && byPeer),
+                "--outage must not be negative, and cannot be combined with --private");
         try (WorkFolder folder = program.folder(byPeer);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains chains = new ValidChains(folder.path());
@@ -104,9 +98,9 @@ public final class ChannelsCommand implements Callable<Integer> {
             }
             Map<String, String> variables = idle ? IdleChannels.variables() : Map.of();
             try (Peer peer = program.start(chains, data.path(), variables)) {
-                JsonNode figures = Json.of(
+                FigureText.print(
+                        output,
                         idle ? new IdleChannels(chains, peer).measure(outage) : measure(chains, peer, data.path()));
-                output.print(figures, FigureText.text(figures));
             }
         }
         return 0;

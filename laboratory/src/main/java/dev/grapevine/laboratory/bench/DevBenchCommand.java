@@ -1,17 +1,15 @@
 package dev.grapevine.laboratory.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import com.google.common.math.Quantiles;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,9 +52,7 @@ public final class DevBenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (starts < 1) {
-            throw new WrongUsage("--starts must be at least 1");
-        }
+        Usage.require(starts >= 1, "--starts must be at least 1");
         try (WorkFolder contract = WorkFolder.of(null)) {
             Files.writeString(contract.path().resolve("package.json"), MANIFEST);
             output.remark("grapevine: an unmeasured run installs the contract's dependencies and warms up the client");
@@ -67,9 +63,9 @@ public final class DevBenchCommand implements Callable<Integer> {
                         .forEach((name, value) -> samples.computeIfAbsent(name, key -> new ArrayList<>())
                                 .add(value));
             }
-            JsonNode figures = Json.of(
+            FigureText.print(
+                    output,
                     Maps.transformValues(samples, values -> Quantiles.median().compute(values)));
-            output.print(figures, FigureText.text(figures));
             return 0;
         } catch (IOException e) {
             throw new CommandFailure("the benchmark could not be run", e);

@@ -1,16 +1,14 @@
 package dev.grapevine.laboratory.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.laboratory.bench.rig.ChainLoad;
 import dev.grapevine.laboratory.bench.rig.LoadChaincode;
 import dev.grapevine.laboratory.bench.rig.Peer;
 import dev.grapevine.laboratory.bench.rig.ProcessLoad;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import dev.grapevine.laboratory.bench.rig.ValidChains;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
@@ -63,11 +61,10 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (changes < 1 || every < 1 || bytes < 1 || (long) changes * every > MAX_TRANSACTIONS) {
-            throw new WrongUsage(
-                    "--changes, --every and --bytes must be at least 1, and --changes times --every at most "
-                            + MAX_TRANSACTIONS);
-        }
+        Usage.require(
+                changes >= 1 && every >= 1 && bytes >= 1 && (long) changes * every <= MAX_TRANSACTIONS,
+                "--changes, --every and --bytes must be at least 1, and --changes times --every at most "
+                        + MAX_TRANSACTIONS);
         try (WorkFolder folder = program.folder(true);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains network = new ValidChains(folder.path());
@@ -83,8 +80,7 @@ public final class HistoryCommand implements Callable<Integer> {
                                 CLIENTS,
                                 number -> number % every == 0 ? LoadChaincode.CHANGE : "write"));
                 chain.awaitCommit();
-                JsonNode figures = Json.of(measure(peer, chain));
-                output.print(figures, FigureText.text(figures));
+                FigureText.print(output, measure(peer, chain));
             }
         }
         return 0;

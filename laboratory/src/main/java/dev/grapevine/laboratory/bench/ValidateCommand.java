@@ -1,11 +1,12 @@
 package dev.grapevine.laboratory.bench;
 
+import static dev.grapevine.laboratory.bench.rig.Usage.require;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.laboratory.bench.rig.ChainLoad;
 import dev.grapevine.laboratory.bench.rig.LoadChaincode;
@@ -176,8 +177,7 @@ public final class ValidateCommand implements Callable<Integer> {
         try (WorkFolder folder = WorkFolder.of(null)) {
             ValidChains chain = new ValidChains(folder.path());
             chain.make(Ports.free(), 1, ChainLoad.NONE);
-            JsonNode figures = Json.of(new ValidationFloor(chain, load).measure());
-            output.print(figures, FigureText.text(figures));
+            FigureText.print(output, new ValidationFloor(chain, load).measure());
         }
         return 0;
     }
@@ -219,12 +219,6 @@ public final class ValidateCommand implements Callable<Integer> {
                     "the private data of a block would exceed 32 MiB; lower --block-transactions or --value-bytes");
         }
         return load;
-    }
-
-    private static void require(boolean condition, String otherwise) {
-        if (!condition) {
-            throw new WrongUsage(otherwise);
-        }
     }
 
     private Map<String, Object> measureStored(ValidChains chain, Peer peer) throws IOException {

@@ -2,12 +2,12 @@ package dev.grapevine.laboratory.bench.availability;
 
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Output;
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.laboratory.bench.rig.Linux;
 import dev.grapevine.laboratory.bench.rig.Mode;
 import dev.grapevine.laboratory.bench.rig.Report;
 import dev.grapevine.laboratory.bench.rig.RunOptions;
 import dev.grapevine.laboratory.bench.rig.Supervisor;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -95,12 +95,8 @@ public final class AvailabilityCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (Double.isNaN(rate) || rate < 2 || rate > MAX_RATE) {
-            throw new WrongUsage("--rate must be 2 to " + MAX_RATE);
-        }
-        if (repeat < 1) {
-            throw new WrongUsage("--repeat must be at least 1");
-        }
+        Usage.requireRange("--rate", rate, 2, MAX_RATE);
+        Usage.require(repeat >= 1, "--repeat must be at least 1");
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
         return run.supervise(true, assignment -> {
             checkSurroundings(assignment);

@@ -91,7 +91,7 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
             listeners.count(clients.committed(), trial);
         }
         trial.note("recovered", recovered);
-        trial.note("busy_cores", (load.ownSeconds() + load.otherSeconds()) / load.seconds());
+        trial.note("busy_cores", load.busyCores());
         Map<String, Object> figures = trial.figures(calls);
         runs.add(figures);
         Files.write(directory.resolve(event + (runs.size() == 1 ? "" : "-" + runs.size()) + ".log"), trial.log(calls));

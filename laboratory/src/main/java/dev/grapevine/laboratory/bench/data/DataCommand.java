@@ -1,12 +1,10 @@
 package dev.grapevine.laboratory.bench.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.console.CommandFailure;
-import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.laboratory.bench.FigureText;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -38,14 +36,11 @@ public final class DataCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (peers < 2 || peers > MAX_PEERS) {
-            throw new WrongUsage("--peers must be 2 to " + MAX_PEERS);
-        }
+        Usage.requireRange("--peers", peers, 2, MAX_PEERS);
         try (WorkFolder folder = WorkFolder.of(null);
                 DataSharing sharing = new DataSharing(SIZE, text -> output.remark("grapevine: " + text))) {
             sharing.start(folder.path(), peers);
-            JsonNode figures = Json.of(sharing.measure());
-            output.print(figures, FigureText.text(figures));
+            FigureText.print(output, sharing.measure());
             return 0;
         } catch (CompletionException e) {
             throw new CommandFailure("the benchmark could not be run", e);

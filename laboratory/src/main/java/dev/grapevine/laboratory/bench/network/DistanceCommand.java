@@ -9,6 +9,7 @@ import dev.grapevine.laboratory.bench.rig.LineOptions;
 import dev.grapevine.laboratory.bench.rig.Mode;
 import dev.grapevine.laboratory.bench.rig.RunOptions;
 import dev.grapevine.laboratory.bench.rig.Testbed;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -67,9 +68,7 @@ public final class DistanceCommand implements Callable<Integer> {
         if (!chosen.stream().allMatch(Mode::isGossip)) {
             throw new WrongUsage("a direct mode has no follower; --modes takes go-gossip and grapevine-gossip");
         }
-        if (repeat < 1) {
-            throw new WrongUsage("--repeat must be at least 1");
-        }
+        Usage.require(repeat >= 1, "--repeat must be at least 1");
         return run.supervise(true, assignment -> {
             Testbed testbed = Testbed.create(
                     assignment, Optional.of(line), DistantPeers.PEERS, peer -> peer != DistantPeers.LEADER);

@@ -4,6 +4,7 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.laboratory.bench.network.DistanceReport.Figure;
 import dev.grapevine.laboratory.bench.rig.AsyncGateway;
 import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.ChainLoad;
 import dev.grapevine.laboratory.bench.rig.Commits;
 import dev.grapevine.laboratory.bench.rig.Load;
 import dev.grapevine.laboratory.bench.rig.LoadChaincode;
@@ -22,7 +23,7 @@ import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Envelope;
 
 /** Takes one network of {@link DistantPeers} through the parts of the benchmark. */
-final class DistanceRun {
+record DistanceRun(DistantPeers peers, LongLine line, DistanceReport report) {
     enum Part {
         ORDERER,
         PEER,
@@ -41,10 +42,8 @@ final class DistanceRun {
 
     private static final int BLOCKS = 24;
     private static final Duration BLOCK_INTERVAL = Duration.ofMillis(500);
-    /** Block 1 defines the chaincode. */
-    private static final int FIRST_BLOCK = 2;
 
-    private static final int HEIGHT = FIRST_BLOCK + BLOCKS;
+    private static final long HEIGHT = ChainLoad.FIRST_BLOCK + BLOCKS;
     private static final int BACKLOG_CHANNEL = 1;
     private static final int LIVE_CHANNEL = 2;
 
@@ -52,16 +51,6 @@ final class DistanceRun {
     private static final int CHATTER_BYTES = 100_000;
 
     private static final Duration QUIET = Duration.ofSeconds(1);
-
-    private final DistantPeers peers;
-    private final LongLine line;
-    private final DistanceReport report;
-
-    DistanceRun(DistantPeers peers, LongLine line, DistanceReport report) {
-        this.peers = peers;
-        this.line = line;
-        this.report = report;
-    }
 
     void measure(List<Part> parts) throws IOException {
         long backlog = parts.contains(Part.ORDERER) || parts.contains(Part.PEER) ? fill(BACKLOG_CHANNEL) : 0;
@@ -131,7 +120,7 @@ final class DistanceRun {
             long before = bytesOnceQuiet();
             Commits far = commits(follower, LIVE_CHANNEL, () -> peers.order(transactions, BLOCK_INTERVAL));
             Await.until("the leader lacks blocks", () -> near.height() == HEIGHT);
-            long worst = LongStream.range(FIRST_BLOCK, HEIGHT)
+            long worst = LongStream.range(ChainLoad.FIRST_BLOCK, HEIGHT)
                     .map(block -> far.nanoTimeOf(block) - near.nanoTimeOf(block))
                     .max()
                     .orElseThrow();
@@ -143,7 +132,7 @@ final class DistanceRun {
     /** Runs an action once a peer has the chaincode's definition, and returns the peer's commits when it has all blocks. */
     private static Commits commits(Peer peer, int channel, Runnable action) {
         try (Commits commits = watch(peer, channel)) {
-            peer.await("has committed no block", Await.INTERVAL, () -> commits.height() >= FIRST_BLOCK);
+            peer.await("has committed no block", Await.INTERVAL, () -> commits.height() >= ChainLoad.FIRST_BLOCK);
             action.run();
             peer.await("lacks blocks", Await.INTERVAL, () -> commits.height() == HEIGHT);
             return commits;

@@ -139,7 +139,7 @@ final class Phases {
         long last = commitEvent();
         try (Listeners listeners = new Listeners(network.peers().getFirst(), schedule.replays, load.failures())) {
             listeners.replayUpTo(last);
-            Map<String, Object> figures = figures("replays", load, () -> offerAndWait(load));
+            Map<String, Object> figures = figures("replays", load, () -> offerAndWait(load, schedule.rate));
             figures.put("replays", listeners.finishedReplays());
             figures.put("height", last + 1);
         }
@@ -150,16 +150,16 @@ final class Phases {
         List<AsyncGateway> gateways = consortium.gateways();
         Load.Turn endorsement = (gateway, turn) -> gateway.endorse(LoadChaincode.PUBLIC);
         Load healthy = paced(endorsement, gateways.subList(0, 1));
-        measure("endorsements", healthy, () -> offerAndWait(healthy));
+        measure("endorsements", healthy, () -> offerAndWait(healthy, schedule.rate));
         once((gateway, turn) -> gateway.evaluate(false, LoadChaincode.HANG), gateways.get(gateways.size() - 1));
         Load load = paced(endorsement, gateways.subList(0, 1));
         load.burst(FIRST_STALLS);
-        measure("one-hangs", load, () -> offerAndWait(load));
+        measure("one-hangs", load, () -> offerAndWait(load, schedule.rate));
     }
 
     /** The slowest calls end after the period, and belong in its p99. */
-    private Tally offerAndWait(Load load) {
-        Tally tally = load.offer(schedule.rate, schedule.duration);
+    private Tally offerAndWait(Load load, double rate) {
+        Tally tally = load.offer(rate, schedule.duration);
         load.close();
         return tally;
     }
@@ -205,11 +205,7 @@ final class Phases {
                         LoadChaincode.UPDATE,
                         UUID.randomUUID().toString()),
                 consortium.gateways());
-        Map<String, Object> figures = figures("ordinary", load, () -> {
-            Tally tally = load.offer(ORDINARY_RATE, schedule.duration);
-            load.close();
-            return tally;
-        });
+        Map<String, Object> figures = figures("ordinary", load, () -> offerAndWait(load, ORDINARY_RATE));
         figures.put("earlier_transactions", earlier - ageing.failures().failures());
         endorsements.median().ifPresent(millis -> figures.put("endorse_p50_ms", millis));
     }
@@ -220,7 +216,7 @@ final class Phases {
         RollingRestart restart = new RollingRestart(network.peers(), mode);
         Load.Turn balanced = (any, turn) -> workload.start(restart.gateway(turn), turn);
         Load steady = paced(balanced, consortium.gateways());
-        measure("steady", steady, () -> offerAndWait(steady));
+        measure("steady", steady, () -> offerAndWait(steady, schedule.rate));
         progress.accept("measuring rolling-restart");
         results.put("rolling-restart", restart.run(paced(balanced, consortium.gateways()), schedule));
         network.awaitAgreement();

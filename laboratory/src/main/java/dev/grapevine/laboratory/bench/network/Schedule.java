@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.network;
 
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.laboratory.bench.rig.Place;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -142,33 +142,19 @@ final class Schedule {
     }
 
     void check() {
-        if (workloads.isEmpty()) {
-            throw new WrongUsage("--workloads must name a workload");
-        }
-        if (duration.toSeconds() < 1) {
-            throw new WrongUsage("--duration must be at least 1s");
-        }
-        if (coldTime.isNegative() || warmUpTime.isNegative()) {
-            throw new WrongUsage("--cold-time and --warm-up-time must not be negative");
-        }
-        if (Double.isNaN(rate) || rate < 1 || rate > MOST_CLIENTS) {
-            throw new WrongUsage("--rate must be 1 to " + MOST_CLIENTS);
-        }
-        if (only != null && rollingRestart) {
-            throw new WrongUsage("--only cannot be combined with --rolling-restart");
-        }
-        if (only == SinglePhase.COLD_STEADY && coldTime.isZero()) {
-            throw new WrongUsage("--only cold-steady needs a --cold-time above 0s");
-        }
-        requireRange("--organisations", organisations, 2, MOST_ORGANISATIONS);
-        requireRange("--clients", clients, organisations, MOST_CLIENTS);
-        requireRange("--listeners", listeners, 0, MOST_CLIENTS);
-        requireRange("--replays", replays, 0, MOST_CLIENTS);
-    }
-
-    private static void requireRange(String option, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new WrongUsage(option + " must be " + least + " to " + most);
-        }
+        Usage.require(!workloads.isEmpty(), "--workloads must name a workload");
+        Usage.require(duration.toSeconds() >= 1, "--duration must be at least 1s");
+        Usage.require(
+                !coldTime.isNegative() && !warmUpTime.isNegative(),
+                "--cold-time and --warm-up-time must not be negative");
+        Usage.requireRange("--rate", rate, 1, MOST_CLIENTS);
+        Usage.require(only == null || !rollingRestart, "--only cannot be combined with --rolling-restart");
+        Usage.require(
+                only != SinglePhase.COLD_STEADY || !coldTime.isZero(),
+                "--only cold-steady needs a --cold-time above 0s");
+        Usage.requireRange("--organisations", organisations, 2, MOST_ORGANISATIONS);
+        Usage.requireRange("--clients", clients, organisations, MOST_CLIENTS);
+        Usage.requireRange("--listeners", listeners, 0, MOST_CLIENTS);
+        Usage.requireRange("--replays", replays, 0, MOST_CLIENTS);
     }
 }

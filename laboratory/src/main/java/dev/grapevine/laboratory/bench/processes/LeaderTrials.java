@@ -9,23 +9,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Makes the leader fail, and measures the longest delay of a block at any other peer. Each trial begins with all peers running. */
-final class LeaderTrials {
+record LeaderTrials(Organisation organisation, Traffic traffic, Workload workload, double rate) {
     /** These blocks precede a failure, so that it hits a network that is disseminating. */
     private static final int LEADING_BLOCKS = 4;
     /** The blocks of this period are signed before a trial. */
     static final int EXPECTED_SECONDS = 45;
-
-    private final Organisation organisation;
-    private final Traffic traffic;
-    private final Workload workload;
-    private final double rate;
-
-    LeaderTrials(Organisation organisation, Traffic traffic, Workload workload, double rate) {
-        this.organisation = organisation;
-        this.traffic = traffic;
-        this.workload = workload;
-        this.rate = rate;
-    }
 
     /** Returns the seconds of each trial in which the leader's connections close and its address vanishes, as with a killed container. */
     List<Double> kill(int trials, Namespaces namespaces) {

@@ -15,33 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The phases of one mode, from the first block to the restarts, and their figures. */
-final class ModeRun {
-    private final Plan plan;
-    private final Optional<Namespaces> namespaces;
-    private final Optional<LongLine> line;
-    private final Organisation organisation;
-    private final Traffic traffic;
-    private final Consumer<String> progress;
-    private final Map<String, Object> figures;
-
-    /** Prepares a run that adds each phase's figures to the given map, so that a later failure does not lose them. */
-    ModeRun(
-            Plan plan,
-            Testbed testbed,
-            Organisation organisation,
-            Traffic traffic,
-            Consumer<String> progress,
-            Map<String, Object> figures) {
-        this.plan = plan;
-        this.namespaces = testbed.namespaces();
-        this.line = testbed.sites().map(Sites::cable);
-        this.organisation = organisation;
-        this.traffic = traffic;
-        this.progress = progress;
-        this.figures = figures;
-    }
-
+/**
+ * The phases of one mode, from the first block to the restarts.
+ *
+ * @param figures takes the figures of each phase when it ends, so that a later failure does not lose them
+ */
+record ModeRun(
+        Plan plan,
+        Testbed testbed,
+        Organisation organisation,
+        Traffic traffic,
+        Consumer<String> progress,
+        Map<String, Object> figures) {
     void blocks() {
         organisation.settle(traffic.height());
         progress.accept("measuring " + plan.cold + " cold blocks");
@@ -56,9 +41,9 @@ final class ModeRun {
 
     private Map<String, Object> phase(int blocks) {
         List<Peer> peers = organisation.peers();
-        List<ProcessHandle> processes =
-                peers.stream().map(peer -> peer.process().handle()).toList();
-        List<ProcessLoad> loads = processes.stream().map(ProcessLoad::new).toList();
+        Optional<Namespaces> namespaces = testbed.namespaces();
+        Optional<LongLine> line = testbed.sites().map(Sites::cable);
+        List<ProcessLoad> loads = peers.stream().map(Peer::load).toList();
         ProcessLoad driver = new ProcessLoad(ProcessHandle.current());
         Optional<Long> sentBefore = namespaces.map(Namespaces::bytesSentToPeers);
         long outBefore = line.map(LongLine::bytesOut).orElse(0L);
@@ -72,7 +57,7 @@ final class ModeRun {
         phase.put("p99_ms", delays.percentileMillis(99));
         phase.put("max_ms", delays.longestMillis());
         phase.put("cpu_ms", loads.stream().mapToDouble(ProcessLoad::ownSeconds).sum() * 1e3 / commits);
-        phase.put("busy_cores", (driver.ownSeconds() + driver.otherSeconds()) / driver.seconds());
+        phase.put("busy_cores", driver.busyCores());
         namespaces.ifPresent(links -> phase.put(
                 "sent_per_byte",
                 (links.bytesSentToPeers() - sentBefore.orElseThrow()) / (commits * traffic.blockBytes())));
@@ -88,9 +73,7 @@ final class ModeRun {
             phase.put("crossings_out", (cable.bytesOut() - outBefore) / bytes);
             phase.put("crossings_back", (cable.bytesBack() - backBefore) / bytes);
         });
-        phase.put(
-                "anonymous_mib",
-                processes.stream().mapToDouble(Linux::anonymousMebibytes).sum() / peers.size());
+        phase.put("anonymous_mib", organisation.network().mebibytesPerPeer());
         phase.put(
                 "peak_mib",
                 loads.stream().mapToDouble(ProcessLoad::peakMebibytes).sum() / peers.size());
@@ -98,9 +81,11 @@ final class ModeRun {
     }
 
     void failures(LeaderTrials trials) {
-        if (plan.kills > 0 && namespaces.isPresent()) {
+        if (plan.kills > 0 && testbed.namespaces().isPresent()) {
             progress.accept("killing the leader");
-            figures.put("killed_leader_s", trials.kill(plan.kills, namespaces.get()));
+            figures.put(
+                    "killed_leader_s",
+                    trials.kill(plan.kills, testbed.namespaces().get()));
         }
         if (plan.freezes > 0) {
             progress.accept("freezing the leader");

@@ -75,6 +75,10 @@ final class Organisation implements AutoCloseable {
         return place.number() >= near;
     }
 
+    Network network() {
+        return network;
+    }
+
     List<Peer> peers() {
         return network.peers();
     }

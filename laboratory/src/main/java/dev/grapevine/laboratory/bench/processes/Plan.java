@@ -1,6 +1,7 @@
 package dev.grapevine.laboratory.bench.processes;
 
 import dev.grapevine.cli.console.WrongUsage;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import picocli.CommandLine.Option;
 
 /** The options that set the size of the network and the length of each phase. */
@@ -77,21 +78,13 @@ final class Plan {
     int starts;
 
     void check() {
-        if (peers < 2 || peers > MAX_PEERS) {
-            throw new WrongUsage("--peers must be 2 to " + MAX_PEERS);
-        }
-        if (transactions < 1 || transactions > MAX_TRANSACTIONS) {
-            throw new WrongUsage("--transactions must be 1 to " + MAX_TRANSACTIONS);
-        }
-        if (!Double.isFinite(rate) || rate <= 0) {
-            throw new WrongUsage("--rate must be more than 0");
-        }
-        if (cold < 1 || warm < 1) {
-            throw new WrongUsage("--cold and --warm must be at least 1");
-        }
-        if (warmUp < 0 || kills < 0 || freezes < 0 || starts < 0) {
-            throw new WrongUsage("--warm-up, --kills, --freezes and --starts must not be negative");
-        }
+        Usage.requireRange("--peers", peers, 2, MAX_PEERS);
+        Usage.requireRange("--transactions", transactions, 1, MAX_TRANSACTIONS);
+        Usage.require(Double.isFinite(rate) && rate > 0, "--rate must be more than 0");
+        Usage.require(cold >= 1 && warm >= 1, "--cold and --warm must be at least 1");
+        Usage.require(
+                warmUp >= 0 && kills >= 0 && freezes >= 0 && starts >= 0,
+                "--warm-up, --kills, --freezes and --starts must not be negative");
     }
 
     /** Refuses a plan whose transactions, which are signed beforehand, cannot fit into the heap. */

@@ -2,7 +2,6 @@ package dev.grapevine.laboratory.bench.processes;
 
 import dev.grapevine.base.memory.ParentBudget;
 import dev.grapevine.cli.console.Output;
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.laboratory.bench.rig.Line;
 import dev.grapevine.laboratory.bench.rig.LineOptions;
 import dev.grapevine.laboratory.bench.rig.Mode;
@@ -10,6 +9,7 @@ import dev.grapevine.laboratory.bench.rig.Report;
 import dev.grapevine.laboratory.bench.rig.RunOptions;
 import dev.grapevine.laboratory.bench.rig.Sites;
 import dev.grapevine.laboratory.bench.rig.Testbed;
+import dev.grapevine.laboratory.bench.rig.Usage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +60,8 @@ public final class ProcessesCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         plan.check();
         Optional<Line> line = distance.line();
-        if (loopback && line.isPresent()) {
-            throw new WrongUsage("two sites need network namespaces; omit --loopback or --round-trip");
-        }
+        Usage.require(
+                !loopback || line.isEmpty(), "two sites need network namespaces; omit --loopback or --round-trip");
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_GOSSIP, Mode.GO_DIRECT));
         return run.supervise(!loopback, assignment -> {
             plan.requireFit(ParentBudget.maxHeap());

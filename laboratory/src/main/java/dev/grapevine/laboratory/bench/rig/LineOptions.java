@@ -38,9 +38,7 @@ public final class LineOptions {
     /** Returns the line, or nothing if there is only one site. */
     public Optional<Line> line() {
         if (roundTrip == null) {
-            if (rate != null || loss != null) {
-                throw new WrongUsage("--line-rate and --loss need a line; add --round-trip");
-            }
+            Usage.require(rate == null && loss == null, "--line-rate and --loss need a line; add --round-trip");
             return Optional.empty();
         }
         double mbit = Objects.requireNonNullElse(rate, (double) USUAL_MBIT);
@@ -48,12 +46,8 @@ public final class LineOptions {
         if (roundTrip.toMillis() < 1 || roundTrip.compareTo(LONGEST_ROUND_TRIP) > 0) {
             throw new WrongUsage("--round-trip must be 1ms to " + LONGEST_ROUND_TRIP.toSeconds() + "s");
         }
-        if (!Double.isFinite(mbit) || mbit < 1) {
-            throw new WrongUsage("--line-rate must be at least 1");
-        }
-        if (Double.isNaN(percent) || percent < 0 || percent > MOST_LOSS_PERCENT) {
-            throw new WrongUsage("--loss must be 0 to " + MOST_LOSS_PERCENT);
-        }
+        Usage.require(Double.isFinite(mbit) && mbit >= 1, "--line-rate must be at least 1");
+        Usage.requireRange("--loss", percent, 0, MOST_LOSS_PERCENT);
         return Optional.of(new Line(roundTrip, mbit, percent));
     }
 }

@@ -1,8 +1,5 @@
 package dev.grapevine.laboratory.bench.rig;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,27 +41,12 @@ public final class ProcessLoad {
      * stolen by other machines on the same hardware.
      */
     private static double ticks(int from, int to) {
-        return words("/proc/stat", "cpu ").subList(from, to).stream()
+        return ProcessSample.lines(Path.of("/proc/stat")).stream()
+                        .limit(1)
+                        .flatMap(line -> List.of(line.split(" +")).subList(from, to).stream())
                         .mapToLong(Long::parseLong)
                         .sum()
                 / TICKS_PER_SECOND;
-    }
-
-    /** The words of the first line that begins so; zeros if there is no such file. */
-    private static List<String> words(String file, String beginning) {
-        Path path = Path.of(file);
-        if (!Files.isReadable(path)) {
-            return List.of("", "0", "0", "0", "0", "0", "0", "0", "0");
-        }
-        try {
-            return Files.readAllLines(path).stream()
-                    .filter(line -> line.startsWith(beginning))
-                    .map(line -> List.of(line.trim().split("\\s+")))
-                    .findFirst()
-                    .orElseThrow();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        }
     }
 
     /** Seconds since it was made. */
@@ -82,6 +64,11 @@ public final class ProcessLoad {
         return Math.max(0, all() - allAtStart - ownSeconds());
     }
 
+    /** Returns how many cores of the whole machine were busy on average. */
+    public double busyCores() {
+        return (ownSeconds() + otherSeconds()) / seconds();
+    }
+
     /** Seconds in which a core of ours was ready to run and the machine below gave it to somebody else. */
     public double stolenSeconds() {
         return stolen() - stolenAtStart;
@@ -95,8 +82,7 @@ public final class ProcessLoad {
 
     /** Most resident memory that the process has had. */
     public double peakMebibytes() {
-        return Long.parseLong(
-                        words("/proc/" + process.pid() + "/status", "VmHWM:").get(1))
+        return ProcessSample.number(ProcessSample.lines(Path.of("/proc/" + process.pid() + "/status")), "VmHWM")
                 / KIB_PER_MIB;
     }
 }

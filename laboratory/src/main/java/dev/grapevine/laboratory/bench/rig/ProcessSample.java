@@ -108,7 +108,7 @@ public final class ProcessSample {
                 .summaryStatistics();
     }
 
-    private static List<String> lines(Path file) {
+    static List<String> lines(Path file) {
         try {
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException threadHasExitedOrNotLinux) {
@@ -116,7 +116,7 @@ public final class ProcessSample {
         }
     }
 
-    private static long number(List<String> lines, String label) {
+    static long number(List<String> lines, String label) {
         return lines.stream()
                 .filter(line -> line.startsWith(label + ":"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
