@@ -23,10 +23,10 @@ public final class ProbableKey {
      */
     public static Optional<String> of(String typed, Collection<String> known) {
         String wanted = typed.toLowerCase(Locale.ROOT);
+        int slips = Math.max(1, wanted.length() / LETTERS_FOR_A_SLIP);
         Optional<String> nearest = known.stream()
-                .min(Comparator.comparingInt(key -> distance(wanted, key.toLowerCase(Locale.ROOT))))
-                .filter(key -> distance(wanted, key.toLowerCase(Locale.ROOT))
-                        <= Math.max(1, wanted.length() / LETTERS_FOR_A_SLIP));
+                .filter(key -> distance(wanted, key.toLowerCase(Locale.ROOT), slips) <= slips)
+                .min(Comparator.comparingInt(key -> distance(wanted, key.toLowerCase(Locale.ROOT), slips)));
         List<String> elsewhere = known.stream()
                 .filter(key -> last(key.toLowerCase(Locale.ROOT)).equals(last(wanted)))
                 .toList();
@@ -38,8 +38,11 @@ public final class ProbableKey {
         return key.substring(key.lastIndexOf('.') + 1);
     }
 
-    /** Levenshtein's: how many letters must be put in, left out or exchanged to make one of the other. */
-    private static int distance(String one, String other) {
+    /** Levenshtein's: how many letters must be put in, left out or exchanged to make one of the other. It stops counting above a limit. */
+    private static int distance(String one, String other, int limit) {
+        if (Math.abs(one.length() - other.length()) > limit) {
+            return limit + 1;
+        }
         int[] row = new int[other.length() + 1];
         for (int j = 0; j < row.length; j++) {
             row[j] = j;
@@ -47,10 +50,15 @@ public final class ProbableKey {
         for (int i = 1; i <= one.length(); i++) {
             int diagonal = row[0];
             row[0] = i;
+            int least = i;
             for (int j = 1; j < row.length; j++) {
                 int exchanged = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
                 diagonal = row[j];
                 row[j] = Math.min(exchanged, Math.min(row[j - 1], row[j]) + 1);
+                least = Math.min(least, row[j]);
+            }
+            if (least > limit) {
+                return least;
             }
         }
         return row[other.length()];
