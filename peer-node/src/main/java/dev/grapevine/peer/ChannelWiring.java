@@ -80,7 +80,7 @@ record ChannelWiring(
         Chain chain = ledger.chain();
         ConfiguredTrust trust = replication.trust();
         Verdict<ChannelSettings> settings = chain.configBlock()
-                .map(block -> trust.open(channel, block))
+                .map(block -> trust.open(channel, block, ledger.configuration()))
                 .orElseGet(() -> trust.open(channel, chain.firstConfiguration(), chain.first() - 1));
         if (!settings.isAccepted()) {
             ledger.close();

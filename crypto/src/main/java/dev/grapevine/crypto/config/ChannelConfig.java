@@ -65,6 +65,15 @@ public record ChannelConfig(
                 .then(found -> of(found.channel(), found.envelope().getConfig(), provider));
     }
 
+    /** As {@link #ofBlock}, but returns this instance instead of an equal one, which would take as much time and memory again. */
+    public Verdict<ChannelConfig> orOfBlock(Block block) {
+        return ConfigBlock.read(block)
+                .then(found -> found.channel().equals(channel)
+                                && found.envelope().getConfig().equals(message)
+                        ? Verdict.accepted(this)
+                        : of(found.channel(), found.envelope().getConfig(), provider));
+    }
+
     /** Returns the signatures of the update that a configuration block carries. A genesis block has none. */
     public static List<SignedData> updateSignatures(Block block) {
         return ConfigBlock.read(block)

@@ -69,6 +69,16 @@ class RecordedConfigsTest {
     }
 
     @Test
+    void sharesAConfigurationOnlyWithABlockThatHoldsTheSameOne() {
+        ChannelConfig first = RecordedChannel.config(0);
+        int later = RecordedNetwork.CONFIGURATIONS.get(1);
+
+        assertThat(first.orOfBlock(RecordedChannel.block(0)).value()).isSameAs(first);
+        assertThat(first.orOfBlock(RecordedChannel.block(later)).value().message())
+                .isEqualTo(RecordedChannel.config(later).message());
+    }
+
+    @Test
     void letsEachRecordedConfigurationFollowTheOneBefore() {
         ChannelConfig config = RecordedChannel.config(0);
         for (int number : RecordedNetwork.CONFIGURATIONS.subList(1, 6)) {

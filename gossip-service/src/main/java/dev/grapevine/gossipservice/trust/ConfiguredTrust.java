@@ -14,6 +14,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.Optional;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Block;
 
 /** Trust by the local MSP and the configurations of the joined channels. */
@@ -51,13 +52,25 @@ public final class ConfiguredTrust implements ChannelTrust {
 
     @Override
     public Verdict<ChannelSettings> open(ChannelId channel, ByteString configBlock) {
+        return open(channel, configBlock, block -> ChannelConfig.ofBlock(block, provider));
+    }
+
+    /** As {@link #open(ChannelId, ByteString)}, and shares a configuration that has been read already if the block holds the same one. */
+    public Verdict<ChannelSettings> open(ChannelId channel, ByteString configBlock, ChannelConfig known) {
+        return known.provider().equals(provider)
+                ? open(channel, configBlock, known::orOfBlock)
+                : open(channel, configBlock);
+    }
+
+    private Verdict<ChannelSettings> open(
+            ChannelId channel, ByteString configBlock, Function<Block, Verdict<ChannelConfig>> reader) {
         Block block;
         try {
             block = Block.parseFrom(configBlock);
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-block", "not a block: " + e.getMessage());
         }
-        return ChannelConfig.ofBlock(block, provider)
+        return reader.apply(block)
                 .then(config -> config.channel().equals(channel)
                         ? Verdict.accepted(config)
                         : Verdict.rejected(

@@ -8,6 +8,7 @@ import dev.grapevine.base.Printable;
 import dev.grapevine.base.time.Pool;
 import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import dev.grapevine.ledger.archive.ServedBlocks;
@@ -390,6 +391,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     /** Describes the first block since the ledger was opened whose sender had other validation results. */
     public Optional<String> senderDifference() {
         return validation.senderDifference();
+    }
+
+    /** The configuration after the last validated block. */
+    public ChannelConfig configuration() {
+        return validation.current().config();
     }
 
     /** The indexes of the channel. */
