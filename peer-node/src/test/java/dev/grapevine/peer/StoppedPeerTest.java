@@ -408,6 +408,7 @@ class StoppedPeerTest {
     /** Returns the blocks of {@code lab} as a peer serves them that has taken the directory over. */
     private List<Block> takeOver() throws IOException {
         try (GossipPeer peer = start()) {
+            TakenOverPeer.awaitQuiet(peer);
             return LongStream.rangeClosed(0, 30)
                     .mapToObj(number -> validated(peer, LAB, number))
                     .toList();
