@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class LauncherTest {
     private static final String CDS_FILES =
-            "for each; do case $each in *DumpLoadedClassList=* | *SharedArchiveFile=*) touch \"${each#*=}\";; esac; done";
+            "for each; do case $each in *AOTConfiguration=* | *AOTCache=*) touch \"${each#*=}\";; esac; done";
 
     @TempDir
     Path folder;
@@ -183,6 +183,31 @@ class LauncherTest {
 
         assertThat(output(new ProcessBuilder("bash", "grapevine", "--make-cds-archive").directory(home.toFile())))
                 .isEqualToIgnoringNewLines(printed);
+    }
+
+    /** The real JVM starts in silence whatever the operator says about CDS, although the archive is damaged. */
+    @ParameterizedTest
+    @CsvSource({
+        "node start, '', true",
+        "peer node start, '', true",
+        "node rebuild-dbs, '', false",
+        "channel list, '', false",
+        "node start, -XX:TieredStopAtLevel=1, false",
+        "node start, -Xshare:off, false",
+        "node start, -XX:SharedArchiveFile=none, false",
+        "node start, @/dev/null, false"
+    })
+    void onlyARunningPeerUsesTheProfilesOfTheCdsArchive(String command, String options, boolean profiles)
+            throws Exception {
+        Path home = install("words=(); for each; do [ \"$each\" != -jar ] || break; words+=(\"$each\"); done; exec '"
+                + ChildJvm.java() + "' \"${words[@]}\" -XX:+PrintCommandLineFlags -version");
+        Files.writeString(home.resolve("classes.jsa"), "damaged");
+        ProcessBuilder call = new ProcessBuilder("bash", "-c", "bash grapevine " + command).directory(home.toFile());
+        call.environment().put("GRAPEVINE_JAVA_OPTS", options);
+
+        assertThat(output(call))
+                .contains("Runtime Environment", profiles ? "-XX:+AOTReplayTraining" : "-XX:-AOTReplayTraining")
+                .doesNotContain("[error]", "[warning]");
     }
 
     /** Unpacks an archive whose Java is this shell command. */

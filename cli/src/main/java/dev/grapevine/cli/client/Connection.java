@@ -79,6 +79,11 @@ public final class Connection implements AutoCloseable {
         return connect(address, serverName, identity, tls, () -> tls.context(() -> trusted));
     }
 
+    /** Connects with the native TLS library that a peer uses, which takes longer to load but encrypts faster. */
+    public static Connection openForManyCalls(String address, SigningIdentity identity, TlsFiles tls) {
+        return connect(address, "", identity, tls, tls::nativeContext);
+    }
+
     private static Connection connect(
             String address,
             String serverName,

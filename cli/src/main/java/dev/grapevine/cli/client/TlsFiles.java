@@ -27,8 +27,16 @@ public record TlsFiles(
         if (!areForTls()) {
             return null;
         }
-        return context(
-                () -> new TlsPath(Objects.requireNonNull(roots)).authorities().certificates());
+        return context(this::authorities);
+    }
+
+    /** TLS with these files, by the library that a peer uses. */
+    SslContext nativeContext() {
+        return ClientChannels.tls(own().map(TlsCredentials::keyManager), authorities());
+    }
+
+    private List<X509Certificate> authorities() {
+        return new TlsPath(Objects.requireNonNull(roots)).authorities().certificates();
     }
 
     /** TLS with this certificate and key, and the given certificates in the place of the roots. */

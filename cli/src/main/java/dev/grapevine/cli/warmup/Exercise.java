@@ -1,5 +1,6 @@
 package dev.grapevine.cli.warmup;
 
+import static dev.grapevine.cli.warmup.ScratchContract.SMALL_VALUE;
 import static dev.grapevine.cli.warmup.ScratchNetwork.CHANNEL;
 import static dev.grapevine.cli.warmup.ScratchNetwork.PATIENCE_SECONDS;
 
@@ -40,18 +41,17 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * commits at a follower, which endorses too and gets the blocks by gossip. Every answer is checked, since a refusal would warm the wrong code.
  */
 public final class Exercise {
-    private static final int MOST_TRANSACTIONS = 20;
-    private static final int TRANSACTIONS_PER_PRIVATE_ONE = 8;
+    private static final int MOST_TRANSACTIONS = 4;
+    private static final int ROUNDS_PER_FULL_BLOCK = 4;
     private static final long RETRY_MILLIS = 20;
-    private static final int SMALL_VALUE = 200;
 
     /** A large transaction spans several TLS records and HTTP/2 frames. */
     private static final int LARGE_VALUE = 48 << 10;
 
     private static final int ROUNDS_PER_LARGE_VALUE = 8;
 
-    /** Some classes load only when a key has been used many times. */
-    private static final int REHEARSED_ROUNDS = 3;
+    /** A rehearsal compiles a method after 100 calls, so this covers the methods that run once in a round. */
+    private static final int REHEARSED_ROUNDS = 120;
 
     private final Pace pace;
 
@@ -70,9 +70,11 @@ public final class Exercise {
         this.pace = pace;
     }
 
-    /** Runs every kind of step without pauses, so that the JVM loads all classes that they need. */
+    /** Runs every kind of step without pauses, so that the JVM can record the classes and the profiles of a warm-up. */
     public static void rehearse(Path parent)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
+        // A peer's log has this filter too, and code that was profiled without it would be discarded.
+        Muting.install();
         new Exercise(() -> {}).run(parent, REHEARSED_ROUNDS);
     }
 
@@ -83,11 +85,26 @@ public final class Exercise {
                 Closer closer = Closer.create()) {
             try {
                 ScratchNetwork network = new ScratchNetwork(directory.claim(), closer, pace);
-                GatewayClient client = new GatewayClient(start(network), CHANNEL.name());
+                pace.awaitTurn();
+                GossipPeer leader = network.startPeer(Optional.empty());
+                GatewayClient client = new GatewayClient(start(network, leader), CHANNEL.name());
                 deploy(network, client);
+                commit(network, client, List.of(ScratchContract.fill(false), ScratchContract.fill(true)));
+                Queries queries = new Queries(client);
+                queries.listenForEvents();
                 for (int round = 0; round < rounds; round++) {
-                    transact(network, client, round);
+                    String transaction = transact(network, client, round);
+                    pace.awaitTurn();
+                    proposals += queries.call(round);
+                    pace.awaitTurn();
+                    queries.lookUp(last.getNumber(), transaction);
+                    pace.awaitTurn();
+                    try (Connection newcomer = network.connect(leader)) {
+                        new PeerClient(newcomer).info(CHANNEL.name());
+                    }
                 }
+                pace.awaitTurn();
+                network.organisation().buildSignatureTables();
             } finally {
                 // An interrupt has ended the exercise, and must not also cut the waits of its shutdown short.
                 Thread.interrupted();
@@ -95,11 +112,9 @@ public final class Exercise {
         }
     }
 
-    /** Starts both peers, and returns a connection to the leader. */
-    private Connection start(ScratchNetwork network)
+    /** Starts the follower, has both peers join the channel, and returns a connection to the leader. */
+    private Connection start(ScratchNetwork network, GossipPeer leader)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
-        pace.awaitTurn();
-        GossipPeer leader = network.startPeer(Optional.empty());
         Connection client = join(network, leader);
         pace.awaitTurn();
         listen(join(network, network.startPeer(Optional.of(leader))));
@@ -169,30 +184,30 @@ public final class Exercise {
         }
     }
 
-    /** Full blocks alternate with blocks of one transaction, for the code that runs once in each block. */
-    private void transact(ScratchNetwork network, GatewayClient client, int round)
+    /** Most blocks have one transaction, for the code that runs once in each block. Returns the ID of the last transaction. */
+    private String transact(ScratchNetwork network, GatewayClient client, int round)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
         List<GatewayClient.Call> calls = new ArrayList<>();
         calls.add(ScratchContract.write(round % ROUNDS_PER_LARGE_VALUE == 1 ? LARGE_VALUE : SMALL_VALUE, false));
-        while (round % 2 == 0 && calls.size() < MOST_TRANSACTIONS) {
-            calls.add(ScratchContract.write(SMALL_VALUE, calls.size() % TRANSACTIONS_PER_PRIVATE_ONE == 0));
+        while (round % ROUNDS_PER_FULL_BLOCK == 0 && calls.size() < MOST_TRANSACTIONS) {
+            calls.add(ScratchContract.write(SMALL_VALUE, calls.size() % 2 == 1));
         }
-        commit(network, client, calls);
-        client.evaluate(calls.get(0));
-        proposals++;
+        return commit(network, client, calls);
     }
 
-    private void commit(ScratchNetwork network, GatewayClient client, List<GatewayClient.Call> calls)
+    private String commit(ScratchNetwork network, GatewayClient client, List<GatewayClient.Call> calls)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
         List<Future<CommitStatusResponse>> statuses = new ArrayList<>();
+        String id = "";
         for (GatewayClient.Call call : calls) {
             pace.awaitTurn();
             GatewayClient.Endorsed transaction = client.endorse(call, List.of());
             proposals++;
             client.submit(transaction);
+            id = transaction.id();
             statuses.add(GatewayGrpc.newFutureStub(client.connection().channel())
                     .withExecutor(Runnable::run)
-                    .commitStatus(client.statusRequest(transaction.id())));
+                    .commitStatus(client.statusRequest(id)));
         }
         BlockHeader sent = network.feed().send(last);
         awaitCommit(sent, calls.size());
@@ -200,6 +215,7 @@ public final class Exercise {
             status.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
         last = sent;
+        return id;
     }
 
     private void awaitCommit(BlockHeader sent, int transactions) throws InterruptedException, TimeoutException {

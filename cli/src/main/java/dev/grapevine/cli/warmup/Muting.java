@@ -33,6 +33,11 @@ final class Muting extends TurboFilter {
 
     private Muting() {}
 
+    /** Adds the filter to the log, without muting any thread. */
+    static void install() {
+        // The static initialiser has done it.
+    }
+
     /** Mutes the current thread, whose name must begin with {@code grapevine-}. */
     static void begin() {
         DESCENDS.set(true);

@@ -170,8 +170,8 @@ final class ScratchNetwork {
     Connection connect(GossipPeer peer) throws IOException {
         TlsFiles files = new TlsFiles(
                 write("ca.crt", tlsAuthority.pem()), write("client.crt", tls.pem()), write("client.key", tls.keyPem()));
-        Connection connection =
-                Connection.open(address(peer), own.identity(own.material().admin()), files);
+        Connection connection = Connection.openForManyCalls(
+                address(peer), own.identity(own.material().admin()), files);
         closer.register(connection::close);
         return connection;
     }
@@ -198,6 +198,10 @@ final class ScratchNetwork {
 
     String packageId() {
         return PackageId.of(ScratchContract.NAME, chaincodePackage).text();
+    }
+
+    ScratchOrganisation organisation() {
+        return own;
     }
 
     BlockFeed feed() {

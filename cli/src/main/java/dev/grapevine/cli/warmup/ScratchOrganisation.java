@@ -1,5 +1,6 @@
 package dev.grapevine.cli.warmup;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
@@ -8,7 +9,9 @@ import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.PayloadVerifier;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +19,9 @@ import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 
 /** An organisation whose keys are made for one warm-up. */
 record ScratchOrganisation(OrganisationMaterial material, Msp msp, SignatureProvider provider) {
+    /** A key earns a table with 512 signatures, and each further one adds a row to it. */
+    private static final int VERIFICATIONS = 700;
+
     static ScratchOrganisation of(OrganisationSpec spec, SignatureProvider provider) {
         OrganisationMaterial material =
                 OrganisationMaterial.generate(spec, Validity.startingNow(Instant.now()), new SecureRandom());
@@ -30,6 +36,20 @@ record ScratchOrganisation(OrganisationMaterial material, Msp msp, SignatureProv
 
     MemberMaterial issue(String name, NodeRole role) {
         return material.issue(name + "." + material.spec().domain(), role, List.of(ScratchNetwork.HOST));
+    }
+
+    /** Verifies one signature until its key has a table. The first such key also builds the curve's table, which the real peer shares. */
+    void buildSignatureTables() {
+        MemberMaterial admin = material.admin();
+        ByteString message = admin.identity().pem();
+        ByteString signature = identity(admin).sign(message);
+        PayloadVerifier verifier =
+                provider.verifier(admin.identity().certificate().getPublicKey(), HashFamily.SHA2);
+        for (int i = 0; i < VERIFICATIONS; i++) {
+            if (!verifier.verify(signature, message)) {
+                throw new IllegalStateException("a valid signature was refused");
+            }
+        }
     }
 
     X509SigningIdentity identity(MemberMaterial member) {

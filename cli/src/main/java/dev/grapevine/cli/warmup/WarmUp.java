@@ -34,8 +34,11 @@ import org.slf4j.LoggerFactory;
 public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 
-    /** A round has ten transactions on average. Further rounds cost far more CPU time than they save the peer's first clients. */
+    /** A round has a block and about 25 calls. Further rounds cost far more CPU time than they save the peer's first clients. */
     private static final int ROUNDS = 60;
+
+    /** With the profiles of the CDS archive, the JVM compiles a method as soon as the classes that it uses are initialised. */
+    private static final int ROUNDS_WITH_PROFILES = 10;
 
     private static final long LEAST_HEAP = 96L << 20;
     private static final double MOST_OF_HEAP = 0.6;
@@ -113,10 +116,21 @@ public final class WarmUp implements AutoCloseable {
             return shortage;
         }
         // Whoever switches that compiler off prefers little memory to speed.
-        String level = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                .getVMOption("TieredStopAtLevel")
-                .getValue();
+        String level = option("TieredStopAtLevel");
         return level.equals("4") ? Optional.empty() : Optional.of("the optimising compiler is off");
+    }
+
+    /** The option stays set if the JVM has rejected the archive, but the JVM then does not report class sharing. */
+    private static boolean hasProfiles() {
+        return option("UnlockDiagnosticVMOptions").equals("true")
+                && option("AOTReplayTraining").equals("true")
+                && System.getProperty("java.vm.info", "").contains("sharing");
+    }
+
+    private static String option(String name) {
+        return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption(name)
+                .getValue();
     }
 
     /** Returns why the exercise has ended. */
@@ -124,7 +138,7 @@ public final class WarmUp implements AutoCloseable {
         hold.request();
         Muting.begin();
         try {
-            exercise.run(Path.of(System.getProperty("java.io.tmpdir")), ROUNDS);
+            exercise.run(Path.of(System.getProperty("java.io.tmpdir")), hasProfiles() ? ROUNDS_WITH_PROFILES : ROUNDS);
             // The clients that are about to arrive would only grow the heap again.
             if (!wasHeld) {
                 trim.run();

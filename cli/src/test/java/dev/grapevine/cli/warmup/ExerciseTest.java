@@ -59,8 +59,8 @@ class ExerciseTest {
             project.detachAppender(log);
         }
 
-        assertThat(exercise.blocks()).isEqualTo(4);
-        assertThat(exercise.proposals()).isEqualTo(25);
+        assertThat(exercise.blocks()).isEqualTo(5);
+        assertThat(exercise.proposals()).isEqualTo(41);
         assertThat(log.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .containsExactly("of a shared thread", "of a real worker", "afterwards");

@@ -105,7 +105,7 @@ final class Driver {
                     + " Network namespaces need ip, unshare and nsenter, and either root or user namespaces.");
         }
         if (!modes.stream().allMatch(Mode::isGo)
-                && Supervisor.peerOptions().stream().noneMatch(option -> option.contains("SharedArchiveFile"))) {
+                && Supervisor.peerOptions().stream().noneMatch(option -> option.endsWith("classes.jsa"))) {
             notes.add("Grapevine's peers had no CDS archive, so they started more slowly and used more memory than"
                     + " usual. The launcher creates the archive in the background after a build.");
         }
