@@ -45,7 +45,7 @@ final class LibraryRows {
 
     static List<Row> of(Size size) {
         List<Row> rows = new ArrayList<>();
-        for (int entries : List.of(size.of(100), size.of(10_000))) {
+        for (int entries : List.of(size.of(100), size.of(5000))) {
             rows.add(cluster("sharing " + entries + " entries of a map", (one, two) -> share(one, two, entries)));
         }
         for (int bytes : List.of(100, 60_000)) {

@@ -6,18 +6,22 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.client.SnapshotClient;
 import dev.grapevine.laboratory.bench.features.Client.Call;
 import dev.grapevine.laboratory.bench.rig.Await;
+import dev.grapevine.laboratory.bench.rig.Peer;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The rows of an operator's work: starts, joins, snapshots and a rebuild. */
 final class OperatorRows {
     private static final Call ONE_READ = new Call("get", PUBLIC, 0, 1);
     private static final Duration QUICKLY = Duration.ofMillis(2);
+    private static final Pattern WARM =
+            Pattern.compile("Warm-up ended: .* reason=it (is complete|has used its CPU time)");
 
     private OperatorRows() {}
 
@@ -50,9 +54,13 @@ final class OperatorRows {
     /** A warm-up that was skipped, or that has waited for a busy machine in vain, would look too cheap. */
     private static Cost warmUp(Stand stand) {
         Cost cost = stand.warmUpCost();
-        String log = stand.leader().peer().process().lastWords();
-        if (!log.contains("reason=it is complete") && !log.contains("reason=it has used its CPU time")) {
-            throw stand.leader().peer().failure("has not completed its warm-up");
+        Peer peer = stand.leader().peer();
+        // The peer writes its log in the background.
+        if (!Await.within(
+                Duration.ofSeconds(5),
+                Await.LOOK,
+                () -> WARM.matcher(peer.process().lastWords()).find())) {
+            throw peer.failure("has not completed its warm-up");
         }
         return cost;
     }

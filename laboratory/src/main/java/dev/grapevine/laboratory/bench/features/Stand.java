@@ -199,7 +199,10 @@ final class Stand implements AutoCloseable {
 
     Client follower() {
         warmUpCost();
-        return running.computeIfAbsent(Role.FOLLOWER, role -> awaitWarmUp(start(role)));
+        if (!running.containsKey(Role.FOLLOWER)) {
+            awaitWarmUp(running.computeIfAbsent(Role.FOLLOWER, this::start));
+        }
+        return Objects.requireNonNull(running.get(Role.FOLLOWER));
     }
 
     Client richPeer() {
@@ -222,7 +225,7 @@ final class Stand implements AutoCloseable {
     }
 
     /** The warm-up's thread may begin just after the first response. */
-    private Client awaitWarmUp(Client client) {
+    private void awaitWarmUp(Client client) {
         if (warmUp
                 && Await.within(
                         Duration.ofSeconds(2),
@@ -230,7 +233,6 @@ final class Stand implements AutoCloseable {
                         () -> Linux.hasThread(client.handle(), "grapevine-warm-up"))) {
             client.peer().awaitWarmUp();
         }
-        return client;
     }
 
     void join(Client peer, Chain chain) {
