@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.ReasonRows;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.ledger.statedb.HistoryMode;
+import dev.grapevine.ledger.statedb.HistoryUpkeep;
+import dev.grapevine.ledger.statedb.RocksStateStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -19,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A ledger with only its genesis block has few column families, and keeps its rows in the WALs. */
 class GenesisOnlyLedgerTest {
@@ -86,6 +94,30 @@ class GenesisOnlyLedgerTest {
 
         assertThat(hasTableFiles()).isFalse();
         assertThat(UnsyncedLogs.in(chain)).hasSize(3);
+    }
+
+    /** Adding the tables writes files, which fails on a full disk. */
+    @ParameterizedTest
+    @ValueSource(strings = {"newest reasons", "conflicts", "history", "deleted history"})
+    void aReadOfAMissingTableFindsNothingAndAddsNoTables(String read) {
+        try (BlockStore store = open()) {
+            ReasonRows reasons = new Chain(store).reasons();
+            ByteString name = ByteString.copyFromUtf8("name");
+            switch (read) {
+                case "newest reasons" -> assertThat(reasons.newest(1, 10)).isEmpty();
+                case "conflicts" ->
+                    assertThat(reasons.visitNewest(0, 1, 10, (reason, block) -> {}))
+                            .isZero();
+                case "history" ->
+                    assertThat(new ChannelState(new RocksStateStore(store)).history(name, name, 10, 1000))
+                            .isEmpty();
+                default ->
+                    new HistoryUpkeep(TestChain.CHANNEL, new RocksStateStore(store, HistoryMode.DELETED), Runnable::run)
+                            .start();
+            }
+
+            assertThat(new Footprint(store).tables()).hasSize(6);
+        }
     }
 
     @Test
