@@ -72,7 +72,7 @@ public record AsyncGateway(Connection connection, String otherOrganisation) {
         return transact(nanos -> {}, words);
     }
 
-    /** @param endorsementTime takes the duration of the endorsement in nanoseconds */
+    /** Also reports the duration of the endorsement in nanoseconds. */
     public CompletableFuture<Long> transact(LongConsumer endorsementTime, String... words) {
         long start = System.nanoTime();
         return transact(method -> connection, ENDORSE, () -> endorsementTime.accept(System.nanoTime() - start), words)
