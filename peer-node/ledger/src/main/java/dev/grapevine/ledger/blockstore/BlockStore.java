@@ -66,18 +66,9 @@ public final class BlockStore extends ChannelDatabase {
 
     /** As {@link #open(ChannelId, Path)}, and reports to the conditions of a peer's channel. */
     public static BlockStore open(ChannelId channel, Path folder, Conditions conditions) {
-        return open(channel, folder, conditions, false);
-    }
-
-    /** Begins a chain in an empty folder, which may have no more than its genesis block for a long time. */
-    public static BlockStore forGenesis(ChannelId channel, Path folder) {
-        return open(channel, folder, new Conditions(channel), true);
-    }
-
-    private static BlockStore open(ChannelId channel, Path folder, Conditions conditions, boolean isForGenesis) {
         try {
             BlockStore store = new BlockStore(channel, folder, conditions);
-            store.openTables(isForGenesis);
+            store.openTables();
             return store;
         } catch (IOException e) {
             throw LedgerFaults.of(channel, folder, e);
@@ -397,10 +388,6 @@ public final class BlockStore extends ChannelDatabase {
     }
 
     private void put(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
-        if (height > 0) {
-            // A later read must not have to create a table, because the disk may be full by then.
-            open.complete();
-        }
         rows.put(open, batch, StoredBlock.of(block));
         index(open, batch, block);
     }

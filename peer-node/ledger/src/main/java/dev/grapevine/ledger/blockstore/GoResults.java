@@ -31,9 +31,6 @@ public record GoResults(BlockStore store) {
     /** Whether the lowest result after the genesis block has a commit hash. */
     public boolean beginWithCommitHash() {
         return store.use(open -> {
-            if (!open.has(Table.GO_RESULTS)) {
-                return false;
-            }
             try (RocksIterator rows = open.db().newIterator(open.of(Table.GO_RESULTS))) {
                 rows.seek(Keys.number(1));
                 rows.status();

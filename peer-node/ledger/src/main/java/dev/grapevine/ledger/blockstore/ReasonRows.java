@@ -45,9 +45,6 @@ public record ReasonRows(BlockStore store) {
     /** Returns the positions of the newest reasons before a block. */
     public List<TransactionPosition> newest(long end, int limit) {
         return store.use(open -> {
-            if (!open.has(Table.REASONS)) {
-                return List.of();
-            }
             List<TransactionPosition> positions = new ArrayList<>();
             try (RocksIterator rows = open.db().newIterator(open.of(Table.REASONS))) {
                 for (rows.seekForPrev(Keys.number(end)); rows.isValid() && positions.size() < limit; rows.prev()) {
@@ -67,9 +64,6 @@ public record ReasonRows(BlockStore store) {
      */
     public long visitNewest(long first, long end, int limit, ObjLongConsumer<Reason> visitor) {
         return store.use(open -> {
-            if (!open.has(Table.REASONS)) {
-                return first;
-            }
             try (Slice bound = new Slice(Keys.number(first));
                     ReadOptions options = new ReadOptions().setFillCache(false).setIterateLowerBound(bound);
                     RocksIterator rows = open.db().newIterator(open.of(Table.REASONS), options)) {

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,7 +120,7 @@ public final class LedgerDirectory implements AutoCloseable {
      */
     public void create(ChannelId channel, ByteString genesis) throws IOException {
         Block block = firstBlock(channel, genesis);
-        create(channel, BlockStore::forGenesis, store -> store.write(block));
+        create(channel, store -> store.write(block));
         LOG.info("Created ledger: channel={}", channel);
     }
 
@@ -140,7 +139,7 @@ public final class LedgerDirectory implements AutoCloseable {
     /** As {@link #create(Snapshot, ValidationSettings)}, and lets {@code earlier} add the blocks before the snapshot. */
     public void create(Snapshot snapshot, ValidationSettings validation, Beginning earlier) throws IOException {
         ChannelId channel = snapshot.metadata().channel();
-        create(channel, BlockStore::open, store -> {
+        create(channel, store -> {
             load(snapshot, store, validation);
             earlier.write(store);
         });
@@ -163,14 +162,13 @@ public final class LedgerDirectory implements AutoCloseable {
         void write(BlockStore store) throws IOException;
     }
 
-    private void create(ChannelId channel, BiFunction<ChannelId, Path, BlockStore> opening, Beginning beginning)
-            throws IOException {
+    private void create(ChannelId channel, Beginning beginning) throws IOException {
         if (contains(channel)) {
             throw new OperationRefusedException("a ledger of channel " + channel + " already exists");
         }
         Path unfinished = folders.begin(channel);
         boolean complete = false;
-        try (BlockStore store = opening.apply(channel, unfinished)) {
+        try (BlockStore store = BlockStore.open(channel, unfinished)) {
             beginning.write(store);
             store.sync();
             complete = true;

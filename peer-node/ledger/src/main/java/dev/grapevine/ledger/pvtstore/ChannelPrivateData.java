@@ -304,9 +304,6 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         Predicate<SetId> complete = scan.complete();
         Map<SetId, MissingNote> notes = new LinkedHashMap<>();
         tables.chain.run(open -> {
-            if (!open.has(Table.PRIVATE_MISSING)) {
-                return;
-            }
             try (RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_MISSING))) {
                 rows.seekForPrev(after == null ? Keys.number(now.height()) : PrivateRows.set(after));
                 for (;

@@ -150,9 +150,6 @@ public final class ValueAudit {
     private Optional<byte[]> slice(StateSnapshot snapshot, Table table, byte[] start, RowCheck check) {
         long height = snapshot.height();
         return snapshot.read((open, options) -> {
-            if (!open.has(table)) {
-                return Optional.empty();
-            }
             try (RocksIterator rows = open.db().newIterator(open.of(table), options.setFillCache(false))) {
                 Slice slice = new Slice(open, options, rows, height);
                 rows.seek(start);

@@ -4,7 +4,6 @@ import dev.grapevine.base.Printable;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Conditions;
-import dev.grapevine.ledger.rocks.RocksTables.Content;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
@@ -77,19 +76,15 @@ public abstract class ChannelDatabase implements AutoCloseable {
     /** Migrates a database that has passed the checks of its opening. */
     protected abstract void upgrade();
 
-    /** Opens the database. If it is new and {@code isForGenesis}, it may begin with only the tables that a genesis block needs. */
-    protected final void openTables(boolean isForGenesis) throws IOException {
+    protected final void openTables() throws IOException {
         HeightMark.Durable noted = mark.read();
         Optional<String> found = OpeningCheck.damage(folder, noted);
         if (found.isPresent()) {
             throw damaged(found.get(), null);
         }
-        // After a disk error, everything is written into new files.
-        boolean isInLogs = reopenings.get() == 0 && UnsyncedLogs.holdAllSynced(folder, noted.sequence());
-        Content content = isInLogs ? Content.SYNCED_LOGS : Content.ANY;
         try {
             UnsyncedLogs.cut(folder);
-            tables = RocksTables.open(folder, isForGenesis ? Content.GENESIS_TO_COME : content, this::writeFiles);
+            tables = RocksTables.open(folder);
         } catch (RocksDBException e) {
             throw noted(LedgerFaults.notOpened(channel, folder, e));
         }
@@ -100,10 +95,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
                 throw damaged("synced writes are lost: the WAL was damaged, truncated or deleted", null);
             }
             upgrade();
-            if (isInLogs) {
-                UnsyncedLogs.deleteEmpty(folder);
-            }
-        } catch (LedgerException | IOException e) {
+        } catch (LedgerException e) {
             closeFiles();
             throw e;
         }
@@ -126,7 +118,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
                 }
                 closeFiles();
                 reopenings.incrementAndGet();
-                openTables(false);
+                openTables();
                 writeFailure.set(null);
             } finally {
                 exclusive.unlock();
@@ -244,9 +236,6 @@ public abstract class ChannelDatabase implements AutoCloseable {
             try (WriteBatch batch = new WriteBatch();
                     WriteOptions unsynced = new WriteOptions()) {
                 change.put(open, batch);
-                if (batch.count() == 0) {
-                    return;
-                }
                 writeFiles(same -> {
                     open.db().write(unsynced, batch);
                     long bytes = batch.getDataSize();
@@ -432,22 +421,10 @@ public abstract class ChannelDatabase implements AutoCloseable {
         exclusive.lock();
         try {
             closed = true;
-            syncKeptLogs();
             recordManifest();
             closeFiles();
         } finally {
             exclusive.unlock();
-        }
-    }
-
-    /** The next opening of a ledger with only its genesis block keeps the WALs if they are synced. */
-    private void syncKeptLogs() {
-        try {
-            if (tables != null && !tables.isComplete() && writeFailure.get() == null) {
-                syncLog(0);
-            }
-        } catch (LedgerException | UncheckedIOException e) {
-            LOG.debug("Cannot sync a ledger that is being closed: channel={}", channel, e);
         }
     }
 

@@ -101,11 +101,6 @@ public final class DatabaseFiles {
         }
     }
 
-    /** Whether a file is a table or a blob file. */
-    static boolean isTable(Path file) {
-        return file.toString().endsWith(".sst") || file.toString().endsWith(".blob");
-    }
-
     /** The number in the name of a MANIFEST. */
     public static long number(Path manifest) {
         return Long.parseLong(String.valueOf(manifest.getFileName()).substring(MANIFEST.length()));

@@ -39,7 +39,7 @@ final class DiskTrial {
     /** Fails if one of the chosen table and blob files cannot be read. A lost file or a bad sector passes, because it is damage and needs a repair. */
     static void requireReadable(Path database, Predicate<Path> chosen) throws IOException {
         for (Path file : FileLookup.entries(database)) {
-            if (DatabaseFiles.isTable(file) && chosen.test(file)) {
+            if ((file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) && chosen.test(file)) {
                 read(file);
             }
         }

@@ -31,8 +31,6 @@ final class FileDescriptors {
     /** Backups, snapshots and repairs open copies of a database. An error recommends room for so many. */
     private static final int TEMPORARY = 4;
 
-    private static final int PLENTIFUL = 10_000;
-
     private static final FileDescriptors OF_PROCESS = new FileDescriptors(shareOf(limitOfProcess()));
 
     private final long limit;
@@ -79,11 +77,6 @@ final class FileDescriptors {
 
     private boolean isEnoughFor(int count) {
         return (LASTING + FEWEST_TABLES) * (long) count <= limit;
-    }
-
-    /** Whether tables may be added to open databases. RocksDB keeps a descriptor for each such table until the database is closed. */
-    boolean arePlentiful() {
-        return limit >= PLENTIFUL + 2L * Table.values().length * databases.get();
     }
 
     void release() {

@@ -58,7 +58,7 @@ public record Footprint(ChannelDatabase database) {
     /** What a flush writes, with the compactions that it sets off. */
     public long ofFlush() {
         long bytes = 0;
-        for (Table table : tables()) {
+        for (Table table : Table.values()) {
             boolean isWritten = property(table, "num-entries-active-mem-table") > 0;
             boolean isDue =
                     levels(table).get(0).files().size() + 1 >= database.use(open -> open.compactionTrigger(table));
@@ -80,12 +80,6 @@ public record Footprint(ChannelDatabase database) {
                         .filter(size -> size > 0)
                         .findFirst()
                         .orElse(0);
-    }
-
-    /** The tables that exist. */
-    public List<Table> tables() {
-        return database.use(
-                open -> Arrays.stream(Table.values()).filter(open::has).toList());
     }
 
     public List<LevelMetaData> levels(Table table) {

@@ -39,7 +39,7 @@ public final class OpeningCheck {
     /** RocksDB opens a table only when a read needs it, so the channel would seem healthy until then. */
     private static void requireReadableTables(Path database) throws IOException {
         for (Path file : FileLookup.entries(database)) {
-            if (DatabaseFiles.isTable(file)) {
+            if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) {
                 FileChannel.open(file).close();
             }
         }

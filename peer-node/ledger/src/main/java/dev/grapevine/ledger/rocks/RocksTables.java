@@ -4,17 +4,22 @@ import dev.grapevine.base.Printable;
 import dev.grapevine.base.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.MutableDBOptions;
+import org.rocksdb.Options;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -64,9 +69,8 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             // and keep that text in memory. A logger in Java would hang the JVM's exit if a background job logs then.
             .setKeepLogFileNum(2);
 
-    private final ColumnFamilies tables;
-    private final Consumer<ChannelDatabase.Action> writer;
-    private final Lock completing = new ReentrantLock();
+    private final List<ColumnFamilyHandle> handles = new ArrayList<>();
+    private final Map<Table, ColumnFamilyHandle> tables = new EnumMap<>(Table.class);
     private final RocksDB db;
     private int openTables = FileDescriptors.FIRST_TABLES;
     /** Held while another database's thread uses this one. */
@@ -75,44 +79,42 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private boolean closed;
     private final AtomicLong uncounted = new AtomicLong();
 
-    /** What is known of a database before it is opened. */
-    enum Content {
-        ANY,
-        /** The directory is empty, and the database is to get a genesis block. */
-        GENESIS_TO_COME,
-        /** All rows are in WALs that are known to be synced. */
-        SYNCED_LOGS
-    }
-
-    private RocksTables(Path folder, Content content, Consumer<ChannelDatabase.Action> writer) throws RocksDBException {
-        this.writer = writer;
+    private RocksTables(Path folder) throws RocksDBException {
+        // Where a database has lost the file that names the others, RocksDB would begin a new one and delete them.
+        options.setCreateIfMissing(isEmpty(folder));
+        List<byte[]> obsolete = obsolete(folder);
+        List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
+        for (Table table : Table.values()) {
+            descriptors.add(new ColumnFamilyDescriptor(table.utf8(), TableOptions.of(table)));
+        }
+        obsolete.forEach(name -> descriptors.add(new ColumnFamilyDescriptor(name, TableOptions.of(Table.NOTES))));
         try {
-            List<Path> files = FileLookup.entries(folder);
-            // Where a database has lost the file that names the others, RocksDB would begin a new one and delete them.
-            options.setCreateIfMissing(files.isEmpty());
-            tables = files.isEmpty()
-                    ? ColumnFamilies.ofNewDatabase(content != Content.GENESIS_TO_COME
-                            || !FileDescriptors.ofProcess().arePlentiful())
-                    : ColumnFamilies.in(folder);
-            // The few rows of a genesis block would take seven table files, which would all stay open.
-            options.setAvoidFlushDuringRecovery(content == Content.SYNCED_LOGS && !tables.opensAll());
-            if (files.stream().noneMatch(DatabaseFiles::isTable)) {
-                openTables = Math.max(openTables, FileDescriptors.ofProcess().tablesOfEach());
-                options.setMaxOpenFiles(openTables + OTHER_FILES);
-            }
-            db = tables.open(options, folder);
-        } catch (IOException e) {
-            options.close();
-            throw new RocksDBException(Printable.reason(e));
+            db = RocksDB.open(options, folder.toString(), descriptors, handles);
         } catch (RocksDBException e) {
             options.close();
             throw e;
+        }
+        Iterator<ColumnFamilyHandle> inOrder = handles.iterator();
+        for (Table table : Table.values()) {
+            tables.put(table, inOrder.next());
         }
     }
 
     /** Returns the number of files in level 0 at which RocksDB compacts a table. */
     int compactionTrigger(Table table) {
         return TableOptions.of(table).level0FileNumCompactionTrigger();
+    }
+
+    /** Tables of earlier versions that are there still. With tables that nobody knows, RocksDB does not open the database. */
+    private static List<byte[]> obsolete(Path folder) throws RocksDBException {
+        if (isEmpty(folder)) {
+            return List.of();
+        }
+        try (Options any = new Options()) {
+            return RocksDB.listColumnFamilies(any, folder.toString()).stream()
+                    .filter(Table::isObsolete)
+                    .toList();
+        }
     }
 
     /**
@@ -126,19 +128,11 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     }
 
     public static RocksTables open(Path folder) throws RocksDBException {
-        return open(folder, Content.ANY, action -> {
-            throw new IllegalStateException("only a ledger can add tables to " + folder);
-        });
-    }
-
-    /** Opens a database whose missing tables {@code writer} creates, so that a failure counts as that of a write. */
-    static RocksTables open(Path folder, Content content, Consumer<ChannelDatabase.Action> writer)
-            throws RocksDBException {
         RocksLibrary.load();
         FileDescriptors.ofProcess().claim();
         RocksTables open;
         try {
-            open = new RocksTables(folder, content, writer);
+            open = new RocksTables(folder);
         } catch (RocksDBException | RuntimeException e) {
             FileDescriptors.ofProcess().release();
             throw e;
@@ -157,15 +151,23 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         FileDescriptors.ofProcess().whileOpening(databases, task);
     }
 
+    private static boolean isEmpty(Path folder) throws RocksDBException {
+        try {
+            return FileLookup.entries(folder).isEmpty();
+        } catch (IOException e) {
+            throw new RocksDBException(Printable.reason(e));
+        }
+    }
+
     /** Whether there were tables of an earlier version. */
     public boolean hasObsolete() {
-        return !tables.obsolete().isEmpty();
+        return handles.size() > tables.size();
     }
 
     /** Throws the tables of an earlier version away; whatever was written because of them is made durable before. */
     public void dropObsolete() throws RocksDBException {
         db.flushWal(true);
-        for (ColumnFamilyHandle handle : tables.obsolete()) {
+        for (ColumnFamilyHandle handle : handles.subList(tables.size(), handles.size())) {
             db.dropColumnFamily(handle);
         }
     }
@@ -230,7 +232,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** Frees the memory of the memtables. A failure is only logged: what they hold has been written, and the next sync judges the disk. */
     void writeTables(boolean wait) {
         try (FlushOptions flush = new FlushOptions().setWaitForFlush(wait).setAllowWriteStall(true)) {
-            db.flush(flush, tables.handles());
+            db.flush(flush, List.copyOf(tables.values()));
         } catch (RocksDBException e) {
             LOG.warn("RocksDB cannot flush its tables: directory={} reason={}", db.getName(), e.getMessage());
         }
@@ -239,42 +241,12 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** Writes all memtables into tables and waits for that; the logs are deleted then. */
     public void flush() throws RocksDBException {
         try (FlushOptions now = new FlushOptions().setWaitForFlush(true)) {
-            db.flush(now, tables.handles());
+            db.flush(now, List.copyOf(tables.values()));
         }
     }
 
-    /** Whether a table exists. One that does not has no rows. */
-    public boolean has(Table table) {
-        return table.ordinal() < tables.handles().size();
-    }
-
-    /** Returns a table's handle, and creates the missing tables for that. Code that reads an idle channel asks {@link #has} first. */
     public ColumnFamilyHandle of(Table table) {
-        if (!has(table)) {
-            complete();
-        }
-        return tables.handles().get(table.ordinal());
-    }
-
-    boolean isComplete() {
-        return tables.isComplete();
-    }
-
-    /** Creates the missing tables, and flushes the WALs that earlier openings have kept, which the MANIFEST does not track. */
-    public void complete() {
-        if (!tables.isComplete()) {
-            writer.accept(same -> {
-                completing.lock();
-                try {
-                    if (!tables.isComplete()) {
-                        tables.complete(db);
-                        flush();
-                    }
-                } finally {
-                    completing.unlock();
-                }
-            });
-        }
+        return tables.getOrDefault(table, handles.get(0));
     }
 
     @Override
@@ -286,7 +258,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         } finally {
             closing.unlock();
         }
-        tables.close();
+        handles.forEach(ColumnFamilyHandle::close);
         db.close();
         options.close();
         FileDescriptors.ofProcess().release();

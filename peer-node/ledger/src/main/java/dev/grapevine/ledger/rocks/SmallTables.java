@@ -75,7 +75,7 @@ public final class SmallTables {
     private void mergeAll() {
         isQueued.set(false);
         try {
-            for (Table table : new Footprint(database).tables()) {
+            for (Table table : Table.values()) {
                 if (table != Table.BLOCKS || !isPruned.getAsBoolean()) {
                     List<LevelMetaData> levels = new Footprint(database).levels(table);
                     // RocksDB compacts level 0 by itself.

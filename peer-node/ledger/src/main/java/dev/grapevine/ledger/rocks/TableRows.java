@@ -77,9 +77,6 @@ public final class TableRows {
             byte[] from,
             Check<RocksIterator> isLast)
             throws RocksDBException {
-        if (!open.has(table)) {
-            return false;
-        }
         byte[] end = successor(start);
         try (Slice bound = new Slice(end);
                 ReadOptions options = given == null ? new ReadOptions() : new ReadOptions(given);
@@ -124,9 +121,6 @@ public final class TableRows {
     /** Returns the number at which a seek ends in a table whose keys are block numbers, without copying the value. */
     public static Optional<Long> numberAt(RocksTables open, Table table, Consumer<RocksIterator> seek)
             throws RocksDBException {
-        if (!open.has(table)) {
-            return Optional.empty();
-        }
         try (RocksIterator rows = open.db().newIterator(open.of(table))) {
             seek.accept(rows);
             rows.status();
@@ -138,9 +132,6 @@ public final class TableRows {
     private static Optional<Row> find(
             RocksTables open, Table table, byte[] start, byte[] from, Consumer<RocksIterator> seek)
             throws RocksDBException {
-        if (!open.has(table)) {
-            return Optional.empty();
-        }
         try (Slice lower = new Slice(from);
                 Slice upper = new Slice(successor(start));
                 ReadOptions options = new ReadOptions();
@@ -171,7 +162,7 @@ public final class TableRows {
 
     /** The value of a row; null if there is no such row. */
     public static byte @Nullable [] get(RocksTables open, Table table, byte[] key) throws RocksDBException {
-        return open.has(table) ? open.db().get(open.of(table), key) : null;
+        return open.db().get(open.of(table), key);
     }
 
     public static boolean beginsWith(byte[] key, byte[] start) {

@@ -3,7 +3,6 @@ package dev.grapevine.ledger.rocks;
 import dev.grapevine.base.files.FileLookup;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
@@ -25,8 +24,6 @@ import org.rocksdb.RocksDBException;
 final class UnsyncedLogs {
     private static final Pattern NAME = Pattern.compile("\\d{1,18}\\.log");
 
-    private static final int MOST_KEPT = 8;
-
     private UnsyncedLogs() {}
 
     /** The logs in a folder, the oldest first; none before there is a database. */
@@ -39,13 +36,11 @@ final class UnsyncedLogs {
 
     /**
      * The WALs that RocksDB would replay, the oldest first. A crash can also leave or bring back any of the obsolete ones, whose writes are in
-     * tables. A single WAL is returned in either case, because no write can be missing before it. Without table files, only an empty WAL can be obsolete.
+     * tables. A single WAL is returned in either case, because no write can be missing before it.
      */
     static List<Path> toReplay(Path folder) throws IOException, RocksDBException {
         List<Path> logs = in(folder);
-        if (logs.size() < 2
-                || DatabaseFiles.manifest(folder).isEmpty()
-                || (hasNoTables(folder) && Files.size(logs.getFirst()) > 0)) {
+        if (logs.size() < 2 || DatabaseFiles.manifest(folder).isEmpty()) {
             return logs;
         }
         long first;
@@ -53,37 +48,6 @@ final class UnsyncedLogs {
             first = database.db().getLongProperty("rocksdb.min-log-number-to-keep");
         }
         return logs.stream().filter(log -> number(log) >= first).toList();
-    }
-
-    private static boolean hasNoTables(Path folder) throws IOException {
-        return FileLookup.entries(folder).stream().noneMatch(DatabaseFiles::isTable);
-    }
-
-    /**
-     * Whether a few small WALs hold the whole database, and end with the last write that is known to be synced. Only such WALs may be kept instead of
-     * flushed: a later write may be in the page cache only, and no sync would cover it any more.
-     */
-    static boolean holdAllSynced(Path folder, long synced) throws IOException {
-        List<Path> logs = in(folder);
-        long bytes = 0;
-        for (Path log : logs) {
-            bytes += Files.size(log);
-        }
-        if (logs.size() > MOST_KEPT || bytes > DatabaseMemory.ALLOWANCE || !hasNoTables(folder)) {
-            return false;
-        }
-        LogSequence.Prefix intact = LogSequence.of(logs);
-        return intact.cuts().isEmpty() && intact.lastSequence() == synced;
-    }
-
-    /** Deletes the empty WALs that an opening without a flush has kept. The database must be open, so that only the newest WAL is in use. */
-    static void deleteEmpty(Path folder) throws IOException {
-        List<Path> logs = in(folder);
-        for (int i = 0; i < logs.size() - 1; i++) {
-            if (Files.size(logs.get(i)) == 0) {
-                Files.delete(logs.get(i));
-            }
-        }
     }
 
     private static long number(Path log) {

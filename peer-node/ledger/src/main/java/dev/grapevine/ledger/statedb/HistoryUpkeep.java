@@ -175,9 +175,6 @@ public final class HistoryUpkeep implements StateParticipant {
 
     private boolean isStored() {
         return chain.use(open -> {
-            if (!open.has(Table.HISTORY)) {
-                return false;
-            }
             try (RocksIterator rows = open.db().newIterator(open.of(Table.HISTORY))) {
                 rows.seekToFirst();
                 rows.status();

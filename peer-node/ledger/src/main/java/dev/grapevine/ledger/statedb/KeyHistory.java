@@ -195,10 +195,6 @@ final class KeyHistory implements Iterator<KeyModification> {
             return List.of();
         }
         return snapshot.read((open, options) -> {
-            if (!open.has(Table.HISTORY)) {
-                rest = null;
-                return List.of();
-            }
             List<KeyModification> changes = new ArrayList<>();
             try (RocksIterator rows = open.db().newIterator(open.of(Table.HISTORY), options)) {
                 long bytes = 0;

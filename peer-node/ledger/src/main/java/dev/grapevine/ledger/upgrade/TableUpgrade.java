@@ -58,12 +58,10 @@ public final class TableUpgrade implements Runnable {
     }
 
     private void upgrade() {
-        List<TableFile> files = new Footprint(database)
-                .tables().stream()
-                        .filter(TABLES::contains)
-                        .flatMap(table -> new Footprint(database)
-                                .levels(table).stream().flatMap(level -> largeFiles(table, level).stream()))
-                        .toList();
+        List<TableFile> files = TABLES.stream()
+                .flatMap(table -> new Footprint(database)
+                        .levels(table).stream().flatMap(level -> largeFiles(table, level).stream()))
+                .toList();
         long rewritten = 0;
         boolean isComplete = !files.isEmpty();
         for (TableFile file : files) {

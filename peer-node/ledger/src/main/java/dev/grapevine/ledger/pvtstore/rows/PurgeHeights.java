@@ -82,9 +82,6 @@ public record PurgeHeights(long purged, long erased) {
 
     private static Optional<byte[]> searchFrom(RocksTables open, byte[] from, LongAccumulator purged)
             throws RocksDBException {
-        if (!open.has(Table.PRIVATE_KEYS)) {
-            return Optional.empty();
-        }
         try (ReadOptions uncached = new ReadOptions().setFillCache(false);
                 RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_KEYS), uncached)) {
             rows.seek(from);
