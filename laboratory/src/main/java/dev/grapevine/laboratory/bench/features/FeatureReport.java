@@ -34,6 +34,11 @@ final class FeatureReport {
 
     /** Adds Grapevine's cost, and the Go peer's if there is a second one. */
     void add(Row row, List<Cost> costs) {
+        boolean isCompared = row.kind() == Row.Kind.OPERATION && costs.size() > 1;
+        if (isCompared && costs.stream().anyMatch(cost -> cost.cpuMillis() <= 0)) {
+            fail(row, "Its CPU time is too small to measure; raise --scale.");
+            return;
+        }
         Map<String, Object> figures = begin(row);
         for (Map.Entry<String, ToDoubleFunction<Cost>> measure : MEASURES) {
             double ours = measure.getValue().applyAsDouble(costs.getFirst());
@@ -46,8 +51,9 @@ final class FeatureReport {
                 }
             }
         }
-        if (row.kind() == Row.Kind.OPERATION && figures.get("cpu_ratio") instanceof Double ratio) {
-            ratios.add(new Ratio(row.name(), ratio));
+        if (isCompared) {
+            ratios.add(new Ratio(
+                    row.name(), costs.getFirst().cpuMillis() / costs.getLast().cpuMillis()));
         }
     }
 

@@ -47,6 +47,16 @@ class FeatureReportTest {
         assertThat(report.failures()).hasSize(2).last().asString().contains("'range'", "9 instead of 10");
     }
 
+    @Test
+    void anOperationWithoutMeasurableCpuTimeFails() {
+        report.add(row("quick", Row.Kind.OPERATION), List.of(cost(1), cost(8)));
+        report.add(row("free in Go", Row.Kind.OPERATION), List.of(cost(1), cost(0)));
+        report.add(row("free here", Row.Kind.OPERATION), List.of(cost(0), cost(1)));
+
+        assertThat(json().has("geometric_mean")).isFalse();
+        assertThat(report.failures()).hasSize(2).allMatch(failure -> failure.contains("too small to measure"));
+    }
+
     private JsonNode json() {
         return Json.of(report.figures());
     }
