@@ -185,6 +185,17 @@ class LauncherTest {
                 .isEqualToIgnoringNewLines(printed);
     }
 
+    /** Java refuses to create an AOT cache beside -Xshare, or with other heap options than those of the rehearsal. */
+    @Test
+    void theOperatorsOptionsDoNotReachTheMakingOfTheCdsArchive() throws Exception {
+        Path home = install("[ -z \"${JAVA_TOOL_OPTIONS:-}\" ] || exit 1; " + CDS_FILES);
+        ProcessBuilder call = new ProcessBuilder("bash", "grapevine", "--make-cds-archive").directory(home.toFile());
+        call.environment().put("JAVA_TOOL_OPTIONS", "-Xshare:on");
+
+        assertThat(output(call)).isEmpty();
+        assertThat(home.resolve("classes.jsa")).exists();
+    }
+
     /** The real JVM starts in silence whatever the operator says about CDS, although the archive is damaged. */
     @ParameterizedTest
     @CsvSource({
