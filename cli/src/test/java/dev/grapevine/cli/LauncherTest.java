@@ -206,7 +206,8 @@ class LauncherTest {
         "node start, -XX:TieredStopAtLevel=1, false",
         "node start, -Xshare:off, false",
         "node start, -XX:SharedArchiveFile=none, false",
-        "node start, @/dev/null, false"
+        "node start, @/dev/null, false",
+        "node start, @/dev/null -XX:AOTMode=auto, true"
     })
     void onlyARunningPeerUsesTheProfilesOfTheCdsArchive(String command, String options, boolean profiles)
             throws Exception {
