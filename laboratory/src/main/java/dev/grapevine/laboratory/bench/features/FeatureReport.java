@@ -100,7 +100,7 @@ final class FeatureReport {
         List<String> lines = new ArrayList<>(Report.aligned(table));
         if (report.has("geometric_mean")) {
             lines.add("");
-            lines.add("CPU time against Go's, without starts and commands:");
+            lines.add("CPU time against Go's, without the JIT compilers, starts and commands:");
             lines.add("geometric mean  " + figure(report.path("geometric_mean")) + "  of "
                     + report.path("compared_rows") + " rows");
             for (String end : List.of("best", "worst")) {
