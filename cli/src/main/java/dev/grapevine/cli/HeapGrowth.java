@@ -8,7 +8,7 @@ import java.lang.ref.WeakReference;
 import java.util.function.LongSupplier;
 
 /**
- * Requests a full collection whenever the heap has grown by half, or by 32 MiB. By itself, the serial collector fills the old generation
+ * Requests a full collection whenever the heap has grown by half, or by 16 MiB. By itself, the serial collector fills the old generation
  * with garbage up to the heap limit first, and keeps the young generation at its initial size until then. A full collection leaves 40 % of the old
  * generation free, so the next one does not follow at once.
  */
@@ -17,7 +17,7 @@ final class HeapGrowth {
     private static final long TIMEOUT_MILLIS = 1000;
 
     /** A full collection of even a small heap takes a tenth of a second, which a smaller gain is not worth. */
-    private static final long LARGEST_STEP = 32L << 20;
+    private static final long LARGEST_STEP = 16L << 20;
 
     private final LongSupplier heapBytes;
     private final Runnable collect;
