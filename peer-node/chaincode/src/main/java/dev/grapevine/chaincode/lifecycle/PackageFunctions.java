@@ -10,6 +10,8 @@ import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.proposal.SpooledPackage;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +70,8 @@ record PackageFunctions(Installer installer, ChannelDefinitions definitions) {
         QueryInstalledChaincodeResult.Builder result = QueryInstalledChaincodeResult.newBuilder()
                 .setPackageId(id.text())
                 .setLabel(id.label());
-        users(id)
+        usersByPackage()
+                .getOrDefault(id, Map.of())
                 .forEach((channel, users) -> result.putReferences(
                         channel,
                         QueryInstalledChaincodeResult.References.newBuilder()
@@ -84,12 +87,14 @@ record PackageFunctions(Installer installer, ChannelDefinitions definitions) {
 
     QueryInstalledChaincodesResult queryAll() {
         QueryInstalledChaincodesResult.Builder result = QueryInstalledChaincodesResult.newBuilder();
+        Map<PackageId, Map<String, List<InvokableChaincode>>> usersByPackage = usersByPackage();
         for (PackageId id : installer.packages().ids()) {
             QueryInstalledChaincodesResult.InstalledChaincode.Builder installed =
                     QueryInstalledChaincodesResult.InstalledChaincode.newBuilder()
                             .setPackageId(id.text())
                             .setLabel(id.label());
-            users(id)
+            usersByPackage
+                    .getOrDefault(id, Map.of())
                     .forEach((channel, users) -> installed.putReferences(
                             channel,
                             QueryInstalledChaincodesResult.References.newBuilder()
@@ -105,15 +110,14 @@ record PackageFunctions(Installer installer, ChannelDefinitions definitions) {
         return result.build();
     }
 
-    /** The chaincodes that run from a package, by channel. */
-    private Map<String, List<InvokableChaincode>> users(PackageId id) {
-        Map<String, List<InvokableChaincode>> users = new TreeMap<>();
+    /** The chaincodes that run from each package, by channel. */
+    private Map<PackageId, Map<String, List<InvokableChaincode>>> usersByPackage() {
+        Map<PackageId, Map<String, List<InvokableChaincode>>> users = new HashMap<>();
         definitions.invokable().forEach((channel, chaincodes) -> {
-            List<InvokableChaincode> ofPackage = chaincodes.stream()
-                    .filter(chaincode -> chaincode.packageId().equals(id))
-                    .toList();
-            if (!ofPackage.isEmpty()) {
-                users.put(channel, ofPackage);
+            for (InvokableChaincode chaincode : chaincodes) {
+                users.computeIfAbsent(chaincode.packageId(), _ -> new TreeMap<>())
+                        .computeIfAbsent(channel, _ -> new ArrayList<>())
+                        .add(chaincode);
             }
         });
         return users;
