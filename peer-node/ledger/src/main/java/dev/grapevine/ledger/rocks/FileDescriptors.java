@@ -14,7 +14,7 @@ final class FileDescriptors {
     /** Log, index and their like. */
     private static final int LASTING = 6;
 
-    /** A database begins with at least so many. Each change has RocksDB write, sync and parse all its options, which is a quarter of an opening. */
+    /** A database begins with so many. Each change has RocksDB write, sync and parse all its options, which is a quarter of an opening. */
     static final int FIRST_TABLES = 10;
 
     private static final int FEWEST_TABLES = 6;

@@ -54,6 +54,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setMaxTotalWalSize(128 * MIB)
             // A quarter of the jobs flush. The others compact, in threads that all databases share.
             .setMaxBackgroundJobs(Math.max(2, Runtime.getRuntime().availableProcessors() / 2))
+            // The fewest that it takes: a part of the tables that it opens now stays open for good, and damage in one
+            // of them fails the opening. The rest is for shareFiles.
+            .setMaxOpenFiles(FileDescriptors.FIRST_TABLES + OTHER_FILES)
             .setTableCacheNumshardbits(0)
             // It would begin sixteen threads for each table to look into a handful of files.
             .setMaxFileOpeningThreads(1)
@@ -69,8 +72,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private final List<ColumnFamilyHandle> handles = new ArrayList<>();
     private final Map<Table, ColumnFamilyHandle> tables = new EnumMap<>(Table.class);
     private final RocksDB db;
-    private int openTables =
-            Math.max(FileDescriptors.FIRST_TABLES, FileDescriptors.ofProcess().tablesOfEach());
+    private int openTables = FileDescriptors.FIRST_TABLES;
     /** Held while another database's thread uses this one. */
     private final Lock closing = new ReentrantLock();
 
@@ -79,7 +81,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
 
     private RocksTables(Path folder) throws RocksDBException {
         // Where a database has lost the file that names the others, RocksDB would begin a new one and delete them.
-        options.setCreateIfMissing(isEmpty(folder)).setMaxOpenFiles(openTables + OTHER_FILES);
+        options.setCreateIfMissing(isEmpty(folder));
         List<byte[]> obsolete = obsolete(folder);
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         for (Table table : Table.values()) {
