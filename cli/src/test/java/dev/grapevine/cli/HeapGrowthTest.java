@@ -2,9 +2,15 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.grapevine.base.ChildJvm;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeapGrowthTest {
     private long heap = 24;
@@ -23,5 +29,30 @@ class HeapGrowthTest {
         }
 
         assertThat(collectedAt).containsExactly(36L, 116L, 56L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:+UseSerialGC, 50",
+        "-XX:+UseSerialGC -XX:MaxHeapFreeRatio=80, 80",
+        "-XX:+UseSerialGC -XX:MinHeapFreeRatio=60, 70",
+        "-XX:+UseG1GC, 70"
+    })
+    void onlyTheSerialCollectorKeepsHalfOfTheOldGenerationFreeUnlessTheOperatorHasChosen(String options, String percent)
+            throws IOException, InterruptedException {
+        ChildJvm jvm = ChildJvm.of(Collecting.class).options(("-XX:-UseSerialGC " + options).split(" "));
+
+        assertThat(jvm.run().output().lines()).last().isEqualTo(percent);
+    }
+
+    static final class Collecting {
+        private Collecting() {}
+
+        public static void main(String[] arguments) {
+            HeapGrowth.collectIfSerial();
+            System.out.println(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption("MaxHeapFreeRatio")
+                    .getValue());
+        }
     }
 }

@@ -91,14 +91,6 @@ class LauncherTest {
                 .containsPattern(" NewRatio += " + ratio + " ");
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, '', 50", "2, -XX:MaxHeapFreeRatio=80, 80", "4, '', 70"})
-    void onlyTheSerialCollectorLeavesAtMostHalfOfTheOldGenerationFree(int cores, String options, int percent)
-            throws Exception {
-        assertThat(collectorOf("node", "-Xmx1g -XX:+PrintFlagsFinal -XX:ActiveProcessorCount=" + cores + " " + options))
-                .containsPattern(" MaxHeapFreeRatio += " + percent + " ");
-    }
-
     /** The script cannot see the limit of a systemd unit, which is given to Java here. */
     @Test
     void theFirstHeapHasRoomForTheCdsArchiveUnderAnyMemoryLimit() throws Exception {
