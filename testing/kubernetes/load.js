@@ -1,13 +1,14 @@
 // An application that never retries a call, with the deadlines of Fabric's samples. It prints a line for each call.
 // After SIGTERM, it checks that its listener has received the event of each acknowledged write exactly once.
-//   node load.js MSP_ID USER_DIRECTORY ADDRESS LASTING_CONNECTIONS FIRST_BLOCK
+//   node load.js MSP_ID USER_DIRECTORY ADDRESS LASTING_CONNECTIONS FIRST_BLOCK [TLS_NAME]
+// An IP address needs the TLS_NAME, because Node.js refuses it as a server name.
 const crypto = require('node:crypto');
 const fs = require('node:fs');
 const {setTimeout: pause} = require('node:timers/promises');
 const grpc = require('@grpc/grpc-js');
 const {checkpointers, connect, signers} = require('@hyperledger/fabric-gateway');
 
-const [mspId, user, address, connections, firstBlock] = process.argv.slice(2);
+const [mspId, user, address, connections, firstBlock, tlsName] = process.argv.slice(2);
 const only = directory => fs.readFileSync(`${user}/${directory}/${fs.readdirSync(`${user}/${directory}`)[0]}`);
 const deadline = seconds => () => ({deadline: Date.now() + 1000 * seconds});
 const report = (word, text) => console.log(word, new Date().toISOString(), mspId, text.replaceAll('\n', ' '));
@@ -20,7 +21,10 @@ let running = true;
 process.on('SIGTERM', () => { running = false; });
 
 function open() {
-  const client = new grpc.Client(address, grpc.credentials.createSsl(fs.readFileSync(`${user}/tls/ca.crt`)), {'grpc.use_local_subchannel_pool': 1});
+  const client = new grpc.Client(address, grpc.credentials.createSsl(fs.readFileSync(`${user}/tls/ca.crt`)), {
+    'grpc.use_local_subchannel_pool': 1,
+    ...tlsName && {'grpc.ssl_target_name_override': tlsName},
+  });
   const network = connect({
     client,
     identity: {mspId, credentials: only('msp/signcerts')},
