@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The differential test beside a Go peer. The subject begins as a Go peer too. A fixed sequence hands back after a restore, and locks the
+ * The differential test beside a Go peer. The subject begins as a Go peer too. A fixed sequence hands back after a restore. Another locks the
  * subject out of the Go peer's transient store.
  */
 @FabricScenario
@@ -26,14 +26,23 @@ class GoDifferentialTest {
                 for (Step step : List.of(Step.TAKEOVER, Step.BACKUP, Step.RESTORE, Step.PRUNE, Step.HAND_BACK)) {
                     run.step(step, false);
                 }
-                if (testbed.serviceUser.isPresent()) {
-                    run.step(Step.TAKEOVER, false);
-                    run.lockable = path -> path.endsWith("transientstore");
-                    run.step(Step.UNREADABLE, false, true);
-                    assertThat(run.importObstacle).contains(run.subject.data.resolve("transientstore"));
-                }
+            }
+            if (testbed.serviceUser.isPresent()) {
+                lockOutOfTheTransientStore(testbed);
             }
             Seeds.run(testbed, 5);
+        }
+    }
+
+    private static void lockOutOfTheTransientStore(Testbed testbed) throws IOException {
+        try (Run run = new Run(testbed, -1, false)) {
+            // The erasure after a purge would delete the Go peer's ledgers, and leave nothing to import.
+            run.workload.purges = false;
+            run.lockable = path -> path.endsWith("transientstore");
+            run.begin();
+            run.step(Step.TAKEOVER, false);
+            run.step(Step.UNREADABLE, false, true);
+            assertThat(run.importObstacle).contains(run.subject.data.resolve("transientstore"));
         }
     }
 }

@@ -21,6 +21,7 @@ final class Run implements AutoCloseable {
     final Peer reference;
     final Peer subject;
     final Channel channel;
+    final Workload workload;
     final Comparison comparison = new Comparison();
     final boolean usesCouchDb;
 
@@ -37,7 +38,6 @@ final class Run implements AutoCloseable {
     private final Path directory;
     private final Journal journal;
     private final RandomGenerator random;
-    private final Workload workload;
     private List<Channel.Endorsed> inFlight = List.of();
     private @Nullable Operator operator;
     private long comparedHeight;

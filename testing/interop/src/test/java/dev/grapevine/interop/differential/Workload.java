@@ -29,6 +29,9 @@ final class Workload {
 
     static final List<String> COLLECTIONS = List.of(LASTING, EXPIRING, SHARED, IMPLICIT);
 
+    /** Whether some deletions of private keys are purges. */
+    boolean purges = true;
+
     private final Channel channel;
     private final RandomGenerator random;
     private final Consumer<String> journal;
@@ -127,7 +130,7 @@ final class Workload {
             return new Change(Change.Action.PUT, collection, key, "v" + ++values);
         }
         removed.add(collection + key);
-        boolean isPurge = !collection.equals(PUBLIC) && random.nextInt(5) < 2;
+        boolean isPurge = !collection.equals(PUBLIC) && random.nextInt(5) < 2 && purges;
         return new Change(isPurge ? Change.Action.PURGE : Change.Action.DELETE, collection, key, "");
     }
 
