@@ -2,6 +2,7 @@ package dev.grapevine.interop.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.SnapshotClient;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.interop.lab.Folders;
@@ -177,6 +178,10 @@ final class Operator {
         stop();
         Peer.Outcome outcome = offline(List.of("ledger", "hand-back", "--config=" + peer.coreYaml));
         peer.start(true);
+        if (!peer.retry("lists its channels", peer::channels).contains(channel)) {
+            run.note("the Go peer joins again, because an erasure has deleted its ledgers");
+            new PeerClient(peer.connection()).join(run.channel.genesis.toByteString());
+        }
         Matcher omitted = OMITTED.matcher(outcome.text());
         return new Report(
                 difference -> outcome.exitCode() == 1 && Report.namesKey(outcome.text(), difference.fact()),
