@@ -1,16 +1,18 @@
 package dev.grapevine.base.files;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Files and folders that only their owner can read, where the file system knows owners. */
 public final class PrivateFiles {
@@ -39,17 +41,29 @@ public final class PrivateFiles {
         }
     }
 
-    /** Deletes a file or a directory with all that is in it, if it exists. Symbolic links are not followed. */
+    /** Deletes a file or a directory with all that is in it, if it exists. Symbolic links are not followed. Another thread may delete it too. */
     public static void deleteTree(Path top) throws IOException {
         if (FileLookup.exists(top, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> all = Files.walk(top)) {
-                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
+            for (Path path : tree(top).reversed()) {
+                Files.deleteIfExists(path);
+            }
+        }
+    }
+
+    private static SortedSet<Path> tree(Path top) throws IOException {
+        SortedSet<Path> all = new TreeSet<>(Set.of(top));
+        if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(top)) {
+                for (Path entry : entries) {
+                    all.addAll(tree(entry));
                 }
-            } catch (UncheckedIOException e) {
+            } catch (NoSuchFileException deletedMeanwhile) {
+                return all;
+            } catch (DirectoryIteratorException e) {
                 throw e.getCause();
             }
         }
+        return all;
     }
 
     /** Creates a directory in the temporary one. Unlike Java's own method, this follows a later change of {@code java.io.tmpdir}. */
