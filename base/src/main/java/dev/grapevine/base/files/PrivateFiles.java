@@ -1,12 +1,13 @@
 package dev.grapevine.base.files;
 
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -51,18 +52,27 @@ public final class PrivateFiles {
     }
 
     private static SortedSet<Path> tree(Path top) throws IOException {
-        SortedSet<Path> all = new TreeSet<>(Set.of(top));
-        if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(top)) {
-                for (Path entry : entries) {
-                    all.addAll(tree(entry));
-                }
-            } catch (NoSuchFileException deletedMeanwhile) {
-                return all;
-            } catch (DirectoryIteratorException e) {
-                throw e.getCause();
+        SortedSet<Path> all = new TreeSet<>();
+        Files.walkFileTree(top, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                return visitFile(directory, attributes);
             }
-        }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                all.add(file);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                if (failure instanceof NoSuchFileException) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw failure;
+            }
+        });
         return all;
     }
 

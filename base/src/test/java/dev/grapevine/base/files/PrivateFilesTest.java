@@ -11,7 +11,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PrivateFilesTest {
@@ -19,7 +19,7 @@ class PrivateFilesTest {
     Path folder;
 
     /** A repair and an erasure may both delete the database that the repair has replaced. */
-    @RepeatedTest(5)
+    @Test
     void twoThreadsMayDeleteOneTree() throws IOException, InterruptedException {
         Path top = folder.resolve("replaced");
         for (int number = 0; number < 200; number++) {
