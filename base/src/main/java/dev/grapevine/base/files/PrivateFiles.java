@@ -1,19 +1,16 @@
 package dev.grapevine.base.files;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Files and folders that only their owner can read, where the file system knows owners. */
 public final class PrivateFiles {
@@ -42,38 +39,17 @@ public final class PrivateFiles {
         }
     }
 
-    /** Deletes a file or a directory with all that is in it, if it exists. Symbolic links are not followed. Another thread may delete it too. */
+    /** Deletes a file or a directory with all that is in it, if it exists. Symbolic links are not followed. */
     public static void deleteTree(Path top) throws IOException {
         if (FileLookup.exists(top, LinkOption.NOFOLLOW_LINKS)) {
-            for (Path path : tree(top).reversed()) {
-                Files.deleteIfExists(path);
+            try (Stream<Path> all = Files.walk(top)) {
+                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             }
         }
-    }
-
-    private static SortedSet<Path> tree(Path top) throws IOException {
-        SortedSet<Path> all = new TreeSet<>();
-        Files.walkFileTree(top, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return visitFile(directory, attributes);
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                all.add(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof NoSuchFileException) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw failure;
-            }
-        });
-        return all;
     }
 
     /** Creates a directory in the temporary one. Unlike Java's own method, this follows a later change of {@code java.io.tmpdir}. */

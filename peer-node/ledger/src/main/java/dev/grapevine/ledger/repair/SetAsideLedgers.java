@@ -13,6 +13,7 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,21 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
             return Optional.of(
                     replaced.get(0) + " may have the only copy of other data while the channel " + lack.get());
         }
+        Replacement.DELETING.lock();
+        try {
+            return delete(replaced, open, isRequested);
+        } finally {
+            Replacement.DELETING.unlock();
+        }
+    }
+
+    private Optional<String> delete(List<Path> replaced, Optional<RocksLedger> open, boolean isRequested)
+            throws IOException {
         for (Path directory : replaced) {
+            if (!FileLookup.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+                // The repair has deleted it during the audit.
+                continue;
+            }
             // A repair sets only the database aside, and a restore the directory around it.
             Path inner = LedgerFile.DATABASE.in(directory);
             ClosedHeight height = ClosedHeight.of(directory, FileLookup.exists(inner) ? inner : directory);

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,9 @@ import java.util.stream.Stream;
  * @param directory the channel's directory
  */
 public record Replacement(Path directory) {
+    /** A repair and an erasure both delete replaced databases. Each holds this while it examines and deletes them. */
+    public static final Lock DELETING = new ReentrantLock();
+
     private static final String CHAIN = LedgerFile.DATABASE.fileName();
     private static final String REPLACED = "replaced-";
 
@@ -92,9 +97,14 @@ public record Replacement(Path directory) {
     }
 
     public void deleteReplaced() throws IOException {
-        for (Path old : replaced()) {
-            PrivateFiles.deleteTree(old);
-            ChannelFolders.sync(directory);
+        DELETING.lock();
+        try {
+            for (Path old : replaced()) {
+                PrivateFiles.deleteTree(old);
+                ChannelFolders.sync(directory);
+            }
+        } finally {
+            DELETING.unlock();
         }
     }
 }
