@@ -1,14 +1,11 @@
 package dev.grapevine.cli;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
-import com.sun.management.VMOption;
 import dev.grapevine.base.time.Pool;
-import java.lang.management.ManagementFactory;
+import dev.grapevine.cli.node.FreeHeap;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * Requests a full collection whenever the heap has grown by half, or by 16 MiB. By itself, the serial collector fills the old generation
@@ -21,9 +18,6 @@ final class HeapGrowth {
 
     /** A full collection of even a small heap takes a tenth of a second, which a smaller gain is not worth. */
     private static final long LARGEST_STEP = 16L << 20;
-
-    /** With Java's 70 %, a full collection would not give the last step back, and the steps would add up. */
-    private static final int MOST_FREE_PERCENT = 50;
 
     private final LongSupplier heapBytes;
     private final Runnable collect;
@@ -39,7 +33,7 @@ final class HeapGrowth {
 
     /** Watches the heap of this process until it exits. */
     static void watch() {
-        HeapGrowth growth = new HeapGrowth(Runtime.getRuntime()::totalMemory, HeapGrowth::collectIfSerial);
+        HeapGrowth growth = new HeapGrowth(Runtime.getRuntime()::totalMemory, FreeHeap::collectIfSerial);
         Pool.named("heap-growth").newThread(growth::checkAfterEachCollection).start();
     }
 
@@ -65,23 +59,6 @@ final class HeapGrowth {
             lastBytes = heapBytes.getAsLong();
         } else {
             lastBytes = Math.min(lastBytes, bytes);
-        }
-    }
-
-    static void collectIfSerial() {
-        if (ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .anyMatch(collector -> collector.getName().equals("MarkSweepCompact"))) {
-            limitFreeSpace();
-            System.gc();
-        }
-    }
-
-    /** An option on the command line would also reach the other collectors, and could contradict the operator's. */
-    private static void limitFreeSpace() {
-        HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        if (Stream.of("MinHeapFreeRatio", "MaxHeapFreeRatio")
-                .allMatch(name -> vm.getVMOption(name).getOrigin() == VMOption.Origin.DEFAULT)) {
-            vm.setVMOption("MaxHeapFreeRatio", String.valueOf(MOST_FREE_PERCENT));
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.grapevine.base.ChildJvm;
+import dev.grapevine.cli.node.FreeHeap;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -45,11 +46,22 @@ class HeapGrowthTest {
         assertThat(jvm.run().output().lines()).last().isEqualTo(percent);
     }
 
+    /** The end of a warm-up trims the heap, which need not have grown before if it began large. */
+    @Test
+    void theLimitAlsoHoldsIfTheHeapIsTrimmedFirst() throws IOException, InterruptedException {
+        assertThat(ChildJvm.of(Collecting.class).run("trimmed").output().lines())
+                .last()
+                .isEqualTo("50");
+    }
+
     static final class Collecting {
         private Collecting() {}
 
         public static void main(String[] arguments) {
-            HeapGrowth.collectIfSerial();
+            if (arguments.length > 0) {
+                FreeHeap.shrink();
+            }
+            FreeHeap.collectIfSerial();
             System.out.println(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                     .getVMOption("MaxHeapFreeRatio")
                     .getValue());

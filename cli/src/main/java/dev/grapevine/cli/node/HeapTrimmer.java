@@ -1,6 +1,5 @@
 package dev.grapevine.cli.node;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.grapevine.base.time.Pool;
 import dev.grapevine.ledger.rocks.RocksTables;
 import java.lang.management.GarbageCollectorMXBean;
@@ -30,21 +29,6 @@ final class HeapTrimmer {
     /** If the load needs the memory again and again, the wait between two collections doubles up to about an hour. */
     private static final int MOST_INTERVALS = 180;
 
-    private static final String MAX_FREE = "MaxHeapFreeRatio";
-    private static final String MIN_FREE = "MinHeapFreeRatio";
-
-    /** The free part of a quiet peer's heap in percent. A busy peer would collect too often with so little. */
-    private static final int LEAN_FREE = 15;
-
-    /** Only HotSpot has these options. They are read at their first use, so that another virtual machine merely goes untrimmed. */
-    private static final class Vm {
-        static final HotSpotDiagnosticMXBean OPTIONS =
-                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        static final String USUAL_MIN_FREE = OPTIONS.getVMOption(MIN_FREE).getValue();
-
-        private Vm() {}
-    }
-
     private final LongSupplier heapBytes;
     private final LongSupplier collectorMillis;
     private final Runnable shrink;
@@ -70,26 +54,16 @@ final class HeapTrimmer {
                         .mapToLong(GarbageCollectorMXBean::getCollectionTime)
                         .sum(),
                 HeapTrimmer::shrink,
-                HeapTrimmer::allowGrowth);
+                FreeHeap::allowGrowth);
         Future<?> unused = Executors.newSingleThreadScheduledExecutor(Pool.named("heap-trimmer"))
                 .scheduleWithFixedDelay(trimmer::check, INTERVAL.toSeconds(), INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Collects, and leaves only the minimum of free space. */
-    static synchronized void shrink() {
+    static void shrink() {
         // The burst has filled the memtables too, and nothing else would empty them in an idle peer.
         RocksTables.flushAll();
-        String usual = Vm.OPTIONS.getVMOption(MAX_FREE).getValue();
-        String lean = String.valueOf(Math.min(LEAN_FREE, Integer.parseInt(Vm.USUAL_MIN_FREE)));
-        Vm.OPTIONS.setVMOption(MIN_FREE, lean);
-        Vm.OPTIONS.setVMOption(MAX_FREE, lean);
-        System.gc();
-        Vm.OPTIONS.setVMOption(MAX_FREE, usual);
-    }
-
-    /** Lets the next full collection leave the usual free space. */
-    static synchronized void allowGrowth() {
-        Vm.OPTIONS.setVMOption(MIN_FREE, Vm.USUAL_MIN_FREE);
+        FreeHeap.shrink();
     }
 
     /** Runs once in each interval. */

@@ -63,11 +63,13 @@ class HeapTrimmerTest {
 
     @Test
     void theVirtualMachineGetsItsOwnRatiosBack() {
+        // The first use sets the limit for the serial collector.
+        FreeHeap.allowGrowth();
         List<String> usual = freeRatios();
 
         HeapTrimmer.shrink();
         List<String> lean = freeRatios();
-        HeapTrimmer.allowGrowth();
+        FreeHeap.allowGrowth();
 
         assertThat(Integer.parseInt(lean.get(0))).isLessThanOrEqualTo(15);
         assertThat(lean.get(1)).isEqualTo(usual.get(1));
@@ -88,6 +90,7 @@ class HeapTrimmerTest {
             }
         }) {
             assertThatNoException().isThrownBy(() -> Class.forName(HeapTrimmer.class.getName(), true, otherVm));
+            assertThatNoException().isThrownBy(() -> Class.forName(FreeHeap.class.getName(), true, otherVm));
         }
     }
 
