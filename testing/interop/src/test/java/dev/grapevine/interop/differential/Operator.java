@@ -47,6 +47,9 @@ final class Operator {
     private boolean hasGoFiles;
     private @Nullable Backup backup;
 
+    /** The channel's height at the last step that the subject began as a Go peer. */
+    private long goHeight;
+
     /** Whether an archive has been given up since the newest backup. */
     private boolean isRebound;
 
@@ -113,6 +116,9 @@ final class Operator {
     Report perform(Step step, boolean withKill, RandomGenerator choices) throws IOException {
         kills = withKill;
         random = choices;
+        if (peer.isGo()) {
+            goHeight = run.channel.height();
+        }
         return switch (step) {
             case RESTART -> restart(peer.isGo());
             case TAKEOVER -> takeOver();
@@ -177,15 +183,28 @@ final class Operator {
         switchPeers(difference -> !difference.fact().isPrivateValue());
         stop();
         Peer.Outcome outcome = offline(List.of("ledger", "hand-back", "--config=" + peer.coreYaml));
-        peer.start(true);
-        if (!peer.retry("lists its channels", peer::channels).contains(channel)) {
-            run.note("the Go peer joins again, because an erasure has deleted its ledgers");
-            new PeerClient(peer.connection()).join(run.channel.genesis.toByteString());
+        if (Files.exists(peer.data.resolve("ledgersData/chains/chains").resolve(channel))) {
+            peer.start(true);
+        } else {
+            joinGoPeerAgain();
         }
         Matcher omitted = OMITTED.matcher(outcome.text());
         return new Report(
                 difference -> outcome.exitCode() == 1 && Report.namesKey(outcome.text(), difference.fact()),
                 omitted.find() ? Long.parseLong(omitted.group(1)) : 0);
+    }
+
+    private void joinGoPeerAgain() throws IOException {
+        assertThat(run.workload.lastPurge)
+                .as("only a purge since the takeover lets an erasure delete the Go peer's ledgers")
+                .isGreaterThanOrEqualTo(goHeight);
+        run.note("the Go peer joins again, because an erasure has deleted its ledgers");
+        if (run.usesCouchDb) {
+            run.testbed.emptyCouchDb();
+        }
+        peer.start(true);
+        assertThat(peer.retry("lists its channels", peer::channels)).isEmpty();
+        new PeerClient(peer.connection()).join(run.channel.genesis.toByteString());
     }
 
     private void switchPeers(Predicate<Difference> staysReported) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One seed: a new channel and a new subject, which alternates between the workload and the steps. */
 final class Run implements AutoCloseable {
+    final Testbed testbed;
     final Peer reference;
     final Peer subject;
     final Channel channel;
@@ -34,7 +35,6 @@ final class Run implements AutoCloseable {
     /** The last unreadable path that the subject has named as the obstacle to its import of private data. */
     Optional<Path> importObstacle = Optional.empty();
 
-    private final Testbed testbed;
     private final Path directory;
     private final Journal journal;
     private final RandomGenerator random;

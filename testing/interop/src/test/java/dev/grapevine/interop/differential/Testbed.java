@@ -2,6 +2,7 @@ package dev.grapevine.interop.differential;
 
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.interop.lab.CouchDb;
+import dev.grapevine.interop.lab.Folders;
 import dev.grapevine.node.NodeResources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,14 @@ final class Testbed implements AutoCloseable {
             cleanups.push(couchDb::close);
         }
         return couchDb;
+    }
+
+    /** Replaces CouchDB by an empty one at the same address. */
+    void emptyCouchDb() throws IOException {
+        couchDb().close();
+        couchDb = null;
+        Folders.delete(directory.resolve("couchdb"));
+        couchDb();
     }
 
     /** Has a resource closed after the last seed. */

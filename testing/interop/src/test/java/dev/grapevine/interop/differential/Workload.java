@@ -32,6 +32,9 @@ final class Workload {
     /** Whether some deletions of private keys are purges. */
     boolean purges = true;
 
+    /** The number of the newest block with a purge. */
+    long lastPurge = -1;
+
     private final Channel channel;
     private final RandomGenerator random;
     private final Consumer<String> journal;
@@ -131,6 +134,9 @@ final class Workload {
         }
         removed.add(collection + key);
         boolean isPurge = !collection.equals(PUBLIC) && random.nextInt(5) < 2 && purges;
+        if (isPurge) {
+            lastPurge = channel.height();
+        }
         return new Change(isPurge ? Change.Action.PURGE : Change.Action.DELETE, collection, key, "");
     }
 
