@@ -20,9 +20,12 @@ public final class FreeHeap {
     private static final class Vm {
         static final HotSpotDiagnosticMXBean OPTIONS = withLimit();
         static final String USUAL_MIN_FREE = OPTIONS.getVMOption(MIN_FREE).getValue();
-        static final String USUAL_MAX_FREE = OPTIONS.getVMOption(MAX_FREE).getValue();
 
         private Vm() {}
+
+        static void initialise() {
+            // The first call runs the initialisers above.
+        }
 
         /** A limit on the command line would also reach the other collectors, and could contradict the operator's options. */
         private static HotSpotDiagnosticMXBean withLimit() {
@@ -41,26 +44,24 @@ public final class FreeHeap {
     /** Collects, unless the collector is one that sizes the heap without full collections. */
     public static synchronized void collectIfSerial() {
         if (isSerial()) {
-            collect(Vm.USUAL_MAX_FREE);
+            Vm.initialise();
+            System.gc();
         }
     }
 
     /** Collects, and leaves only the minimum of free space until {@link #allowGrowth} is called. */
     public static synchronized void shrink() {
+        String usual = Vm.OPTIONS.getVMOption(MAX_FREE).getValue();
         String lean = String.valueOf(Math.min(LEAN_FREE, Integer.parseInt(Vm.USUAL_MIN_FREE)));
         Vm.OPTIONS.setVMOption(MIN_FREE, lean);
-        collect(lean);
+        Vm.OPTIONS.setVMOption(MAX_FREE, lean);
+        System.gc();
+        Vm.OPTIONS.setVMOption(MAX_FREE, usual);
     }
 
     /** Lets the next full collection leave the usual free space. */
     static synchronized void allowGrowth() {
         Vm.OPTIONS.setVMOption(MIN_FREE, Vm.USUAL_MIN_FREE);
-    }
-
-    private static void collect(String mostFree) {
-        Vm.OPTIONS.setVMOption(MAX_FREE, mostFree);
-        System.gc();
-        Vm.OPTIONS.setVMOption(MAX_FREE, Vm.USUAL_MAX_FREE);
     }
 
     private static boolean isSerial() {
