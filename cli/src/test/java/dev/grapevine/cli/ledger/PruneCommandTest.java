@@ -116,8 +116,11 @@ class PruneCommandTest {
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
         try (NodeResources resources = NodeResources.create(1, 2);
                 GossipPeer peer = start(resources)) {
-            eventually(() ->
-                    assertThat(run("User1", "ledger show --to 30").exitCode()).isZero());
+            // The peer exports the blocks already while it imports the private data, but prunes only after that.
+            eventually(() -> assertThat(
+                            run("Admin", "ledger prune --below 30 --dry-run").out())
+                    .startsWith("would prune blocks 0 to 29"));
+            assertThat(run("User1", "ledger show --to 30").exitCode()).isZero();
             JsonNode transaction = run("User1", "ledger show --to 29 --json").jsonLines().stream()
                     .filter(line -> line.get("code").asText().equals("VALID"))
                     .filter(line -> line.at("/rwsets/0/writes/0").has("key"))
