@@ -8,6 +8,7 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignatureSet;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.ChannelId;
@@ -37,6 +38,7 @@ import org.hyperledger.fabric.protos.common.Payload;
  * @param msps of all organisations of the channel
  * @param policies all of them; the root is the channel group
  * @param provider what the MSPs verify signatures with
+ * @param rules of the release of Fabric as which it reads identities and policies
  */
 public record ChannelConfig(
         ChannelId channel,
@@ -47,7 +49,8 @@ public record ChannelConfig(
         Optional<OrdererSection> orderer,
         Msps msps,
         PolicyTree policies,
-        SignatureProvider provider) {
+        SignatureProvider provider,
+        FabricRules rules) {
     /** The policy that a block's signatures must satisfy. */
     public static final String BLOCK_VALIDATION = "/Channel/Orderer/BlockValidation";
 
@@ -60,9 +63,14 @@ public record ChannelConfig(
      *
      * @param provider what the channel's MSPs will verify signatures with
      */
-    public static Verdict<ChannelConfig> ofBlock(Block block, SignatureProvider provider) {
+    public static Verdict<ChannelConfig> ofBlock(Block block, SignatureProvider provider, FabricRules rules) {
         return ConfigBlock.read(block)
-                .then(found -> of(found.channel(), found.envelope().getConfig(), provider));
+                .then(found -> of(found.channel(), found.envelope().getConfig(), provider, rules));
+    }
+
+    /** Reads a block's configuration as the newest release of Fabric does. */
+    public static Verdict<ChannelConfig> ofBlock(Block block, SignatureProvider provider) {
+        return ofBlock(block, provider, FabricRules.NEWEST);
     }
 
     /** As {@link #ofBlock}, but returns this instance instead of an equal one, which would take as much time and memory again. */
@@ -71,7 +79,7 @@ public record ChannelConfig(
                 .then(found -> found.channel().equals(channel)
                                 && found.envelope().getConfig().equals(message)
                         ? Verdict.accepted(this)
-                        : of(found.channel(), found.envelope().getConfig(), provider));
+                        : of(found.channel(), found.envelope().getConfig(), provider, rules));
     }
 
     /** Returns the signatures of the update that a configuration block carries. A genesis block has none. */
@@ -89,8 +97,19 @@ public record ChannelConfig(
     }
 
     /** Reads a configuration as it stands. */
+    public static Verdict<ChannelConfig> of(
+            ChannelId channel, Config config, SignatureProvider provider, FabricRules rules) {
+        return Verdict.of(() -> new ConfigReader(provider, rules).read(channel, config));
+    }
+
+    /** Reads a configuration as the newest release of Fabric does. */
     public static Verdict<ChannelConfig> of(ChannelId channel, Config config, SignatureProvider provider) {
-        return Verdict.of(() -> new ConfigReader(provider).read(channel, config));
+        return of(channel, config, provider, FabricRules.NEWEST);
+    }
+
+    /** Returns this configuration as another release of Fabric reads it. */
+    public Verdict<ChannelConfig> under(FabricRules other) {
+        return other == rules ? Verdict.accepted(this) : of(channel, message, provider, other);
     }
 
     /** Refuses a configuration with an {@linkplain Msps#unusable unusable MSP}, as Go does. That is right unless a ledger has stored it already. */
@@ -126,8 +145,9 @@ public record ChannelConfig(
     /** Reads the next configuration and checks that it may follow this one, without asking who has authorised it. */
     public Verdict<ChannelConfig> followedBy(Config config) {
         return Verdict.of(() -> {
-            ChannelConfig next =
-                    of(channel, config, provider).then(ChannelConfig::usable).demand();
+            ChannelConfig next = of(channel, config, provider, rules)
+                    .then(ChannelConfig::usable)
+                    .demand();
             Succession.check(this, next);
             return next;
         });
@@ -242,7 +262,7 @@ public record ChannelConfig(
         private static Map<String, MspId> consortiums(ChannelConfig config) throws RefusedException {
             return ConsortiumsReader.read(
                     config.message().getChannelGroup(),
-                    new Msps(config.capabilities().mspVersion(), config.provider()));
+                    new Msps(config.capabilities().mspVersion(), config.provider(), config.rules()));
         }
 
         private static void checkMspIds(String section, Map<String, MspId> before, Map<String, MspId> after)

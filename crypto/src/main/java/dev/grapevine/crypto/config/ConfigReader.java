@@ -3,6 +3,7 @@ package dev.grapevine.crypto.config;
 import static dev.grapevine.proto.RefusedException.require;
 
 import dev.grapevine.crypto.policy.PolicyTree;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.RefusedException;
@@ -18,7 +19,7 @@ import org.hyperledger.fabric.protos.common.HashingAlgorithm;
 import org.hyperledger.fabric.protos.common.OrdererAddresses;
 
 /** Reads the channel section of a configuration and has the others read. */
-record ConfigReader(SignatureProvider provider) {
+record ConfigReader(SignatureProvider provider, FabricRules rules) {
     static final String ROOT = "Channel";
     static final String APPLICATION = "Application";
     static final String ORDERER = "Orderer";
@@ -56,7 +57,7 @@ record ConfigReader(SignatureProvider provider) {
             throw new RefusedException("no-application-section", "no peer can take part in such a channel");
         }
         ConfigGroup orderer = root.getGroupsMap().get(ORDERER);
-        Msps msps = new Msps(capabilities.mspVersion(), provider);
+        Msps msps = new Msps(capabilities.mspVersion(), provider, rules);
         ConsortiumsReader.read(root, msps);
         return new ChannelConfig(
                 channel,
@@ -67,7 +68,8 @@ record ConfigReader(SignatureProvider provider) {
                 orderer == null ? Optional.empty() : Optional.of(OrdererReader.read(orderer, msps, capabilities)),
                 msps,
                 PolicyTree.of(ROOT, root).demand(),
-                provider);
+                provider,
+                rules);
     }
 
     /** Capabilities must be switched on for the orderers first. */

@@ -10,6 +10,7 @@ import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.msp.MspVersion;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.MspId;
@@ -28,6 +29,7 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 public final class Msps {
     private final MspVersion version;
     private final SignatureProvider provider;
+    private final FabricRules rules;
     private final Map<MspId, Msp> byId = new TreeMap<>();
     private final Map<MspId, MSPConfig> configs = new TreeMap<>();
 
@@ -37,9 +39,15 @@ public final class Msps {
 
     private Optional<Rejection> unusable = Optional.empty();
 
-    Msps(MspVersion version, SignatureProvider provider) {
+    Msps(MspVersion version, SignatureProvider provider, FabricRules rules) {
         this.version = version;
         this.provider = provider;
+        this.rules = rules;
+    }
+
+    /** The rules by which these MSPs read identities. */
+    public FabricRules rules() {
+        return rules;
     }
 
     /** Sets up the MSP of an organisation while the configuration is being read; once, however many organisations share it. */

@@ -8,6 +8,7 @@ import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
@@ -73,7 +74,7 @@ class SharedMspTest {
     }
 
     private Msp setUp(FabricMSPConfig config, MspVersion version, SignatureProvider signatures) {
-        Msps msps = new Msps(version, signatures);
+        Msps msps = new Msps(version, signatures, FabricRules.NEWEST);
         configurations.add(msps);
         MSPConfig wrapped =
                 MSPConfig.newBuilder().setConfig(config.toByteString()).build();

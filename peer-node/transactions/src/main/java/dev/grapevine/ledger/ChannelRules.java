@@ -64,8 +64,7 @@ public final class ChannelRules {
         Verdict<ChannelConfig> next = parse(envelope).then(config::next);
         if (!next.isAccepted()) {
             throw new UndecidableException("the configuration in block " + Long.toUnsignedString(block)
-                    + " cannot follow the current one: " + next.rejection()
-                    + (next.rejection().reason().startsWith("unsupported-") ? "" : ". Go peers stop here as well"));
+                    + " cannot follow the current one: " + next.rejection());
         }
         return new ChannelRules(next.value());
     }
@@ -73,7 +72,8 @@ public final class ChannelRules {
     /** As {@link #next}, for a configuration that has been found valid before. Its authorisation is not checked again. */
     ChannelRules accept(ByteString envelope, long block) {
         Verdict<ChannelConfig> next = parse(envelope)
-                .then(parsed -> ChannelConfig.of(config.channel(), parsed.getConfig(), config.provider()));
+                .then(parsed ->
+                        ChannelConfig.of(config.channel(), parsed.getConfig(), config.provider(), config.rules()));
         if (!next.isAccepted()) {
             throw new UndecidableException("the configuration in block " + Long.toUnsignedString(block)
                     + " is not supported: " + next.rejection() + ". Join the channel from a later snapshot");
