@@ -1,6 +1,7 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.conflict.Conflict;
 import dev.grapevine.ledger.conflict.ConflictReasons;
 import dev.grapevine.ledger.conflict.ReadCheck;
@@ -42,6 +43,10 @@ final class BlockPass {
     private final long number;
     private final StateStore store;
     private final StateDatabase database;
+
+    @SuppressWarnings("UnusedVariable")
+    private final FabricRules release;
+
     private final Definitions definitions;
     private final EndorsementPolicies policies;
     private final EndorsementCheck endorsements;
@@ -59,11 +64,13 @@ final class BlockPass {
             long number,
             StateStore store,
             StateDatabase database,
+            FabricRules release,
             Definitions definitions,
             EndorsementPolicies policies) {
         this.number = number;
         this.store = store;
         this.database = database;
+        this.release = release;
         this.definitions = definitions;
         this.policies = policies;
         this.endorsements = new EndorsementCheck(store, definitions, policies);
@@ -188,6 +195,14 @@ final class BlockPass {
                 history.add(new HistoryEntry(namespace.publicKeys().space(), write, ids.size(), invocation.time()));
             }
         }
+    }
+
+    /**
+     * Whether a value or a message that this pass has met might give another code or commit hash under another release's rules. It is false for
+     * ordinary data. The answer is complete after {@link #outcome}.
+     */
+    boolean dependsOnRelease() {
+        return database == StateDatabase.COUCHDB && updates.updates().changesOnlyMetadata();
     }
 
     /** The result of the block, once all its transactions have been decided. */

@@ -110,7 +110,7 @@ public final class BlockValidator {
             throw new IllegalArgumentException(
                     "the next block to validate is " + store.savepoint().height() + ", not " + number);
         }
-        return new BlockPass(number, store, database, definitions, policies);
+        return new BlockPass(number, store, database, rules.config().rules(), definitions, policies);
     }
 
     /** Writes everything that follows from a decision about the next block. */
