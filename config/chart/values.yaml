@@ -23,6 +23,7 @@ image:
   pullSecrets: []
 
 # Keys of core.yaml, which take precedence over the chart's. Variables set each pod's identity and addresses.
+# The chart sets ledger.fabricRelease to 3.1.6. Change it here if the channels' Go peers run another release.
 config: {}
 # Further variables, volumes and mounts of the peer's container, in Kubernetes' form. A variable replaces the chart's own of that name.
 env: []

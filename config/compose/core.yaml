@@ -7,5 +7,6 @@ peer:
     useLeaderElection: true
     state: {enabled: true}
   # If the organisation's Go peers are all static followers, set peer.deliveryclient.blockGossipEnabled to true.
+ledger: {fabricRelease: 3.1.6} # the release of Fabric that the Go peers run
 operations: {listenAddress: "0.0.0.0:9443"}
 metrics: {provider: prometheus}

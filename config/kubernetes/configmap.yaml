@@ -24,6 +24,8 @@ data:
         cert: {file: /run/identity/tls/server.crt}
         key: {file: /run/identity/tls/server.key}
         rootcert: {file: /run/identity/tls/ca.crt}
+    ledger:
+      fabricRelease: 3.1.6 # the release of Fabric that the Go peers run
     operations:
       listenAddress: 0.0.0.0:9443
     metrics:

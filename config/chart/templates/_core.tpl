@@ -23,8 +23,9 @@ peer:
   renewal:
     turns: {{ .Values.maxReplicas }}
     serviceHosts: [{{ .Release.Name }}.{{ .Release.Namespace }}.svc]
-{{- if .Values.backups.enabled }}
 ledger:
+  fabricRelease: 3.1.6
+{{- if .Values.backups.enabled }}
   backups: {interval: {{ .Values.backups.interval }}, keep: {{ .Values.backups.keep }}}
 {{- end }}
 operations: {listenAddress: "0.0.0.0:9443"}

@@ -20,6 +20,7 @@ public final class ChannelFollower {
         Path storage = folder.resolve("storage");
         PeerOptions options = PeerOptions.embedded(folder.resolve("msp"), new MspId("Org1MSP"), arguments[1], storage)
                 .withTls(folder.resolve("tls"))
+                .with("ledger.fabricRelease", "3.1.6")
                 .with("peer.gossip.bootstrap", arguments[2]);
 
         // All peers of a process share these threads. Each peer also has its own event loop.

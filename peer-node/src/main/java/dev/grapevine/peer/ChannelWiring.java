@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.base.settings.ServiceKeys;
 import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.gossipservice.assembly.Replication;
 import dev.grapevine.gossipservice.replication.ChannelSettings;
 import dev.grapevine.gossipservice.replication.JoinedChannel;
@@ -79,9 +80,10 @@ record ChannelWiring(
             ChannelId channel, RocksLedger ledger, DisagreementFile disagreements, Consumer<ServedChannel> serve) {
         Chain chain = ledger.chain();
         ConfiguredTrust trust = replication.trust();
+        FabricRules rules = validation.rules(channel);
         Verdict<ChannelSettings> settings = chain.configBlock()
-                .map(block -> trust.open(channel, block, ledger.configuration()))
-                .orElseGet(() -> trust.open(channel, chain.firstConfiguration(), chain.first() - 1));
+                .map(block -> trust.open(channel, block, ledger.configuration(), rules))
+                .orElseGet(() -> trust.open(channel, chain.firstConfiguration(), chain.first() - 1, rules));
         if (!settings.isAccepted()) {
             ledger.close();
             return Verdict.rejected(settings.rejection());

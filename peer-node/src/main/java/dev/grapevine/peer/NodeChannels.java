@@ -3,6 +3,8 @@ package dev.grapevine.peer;
 import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
@@ -13,6 +15,7 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.migration.takeover.Takeover;
+import dev.grapevine.peer.config.UnnamedRelease;
 import dev.grapevine.peer.maintenance.RunningChannels;
 import dev.grapevine.peer.maintenance.StoredForks;
 import dev.grapevine.proto.ChannelId;
@@ -80,6 +83,9 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
 
     /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */
     synchronized void openAll() throws IOException {
+        UnnamedRelease.in(options.settings())
+                .ifPresent(
+                        request -> log.warn("{} is not set: {}. {}", request.key(), request.what(), request.remedy()));
         takeover()
                 .copyChains()
                 .forEach((channel, why) -> lifecycles.of(channel).conditions().raise(Condition.JOIN_FAILED, why));
@@ -152,10 +158,19 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
     private synchronized Verdict<ChannelId> joinNow(Block configBlock) {
         Optional<Rejection> busy = snapshots.obstacle();
         return busy.<Verdict<ChannelId>>map(Verdict::rejected)
-                .orElseGet(() -> ChannelConfig.ofBlock(
-                                configBlock, options.nodeOptions().provider())
+                .orElseGet(() -> configuration(configBlock)
                         .then(ChannelConfig::usable)
                         .then(config -> create(config.channel(), configBlock)));
+    }
+
+    /** Without a named release, the channel's first disputed transaction asks for one. */
+    private Verdict<ChannelConfig> configuration(Block genesis) {
+        return AnyRelease.read(
+                        FabricRules.NEWEST,
+                        rules -> ChannelConfig.ofBlock(
+                                genesis, options.nodeOptions().provider(), rules))
+                .then(config -> config.under(
+                        wiring.validation().releases().named(config.channel()).orElse(config.rules())));
     }
 
     private Verdict<ChannelId> create(ChannelId channel, Block genesis) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.ledger.ChainSnapshot;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -92,7 +93,13 @@ class AdoptionTest {
                 directory,
                 ShadowSource.ofDirectory(new GoPeerChains(data()), followed),
                 new ShadowSettings(
-                        Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(), 0, Optional.of(0L), once));
+                        Optional.of(StateDatabase.LEVELDB),
+                        Optional.of(ORG1),
+                        List.of(),
+                        0,
+                        Optional.of(0L),
+                        once,
+                        FabricReleases.NONE));
     }
 
     private Path shadowOnce(Path directory) throws IOException {
@@ -279,7 +286,8 @@ class AdoptionTest {
                         List.of(snapshot),
                         0,
                         Optional.of(0L),
-                        true));
+                        true,
+                        FabricReleases.NONE));
     }
 
     @ParameterizedTest

@@ -3,7 +3,9 @@ package dev.grapevine.state;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.PkiId;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -47,6 +49,11 @@ public interface Ledger {
 
     /** Hash of the last durably stored block's header; empty for an empty chain. */
     ByteString lastHash();
+
+    /** The newest blocks on which Fabric's releases disagree. The set is a live view. */
+    default NavigableSet<Long> disputedBlocks() {
+        return Collections.emptyNavigableSet();
+    }
 
     /** Whether healthy peers of the channel have equal commit hashes. If not, only validation codes can show a fault. */
     default boolean hasComparableCommitHashes() {

@@ -18,6 +18,12 @@ public final class LedgerKeys {
             .different("Set it as on the channel's Go peers, because validation and reads depend on it. `CouchDB` "
                     + "enables rich queries. State is always stored in RocksDB.");
 
+    public static final Key<List<String>> FABRIC_RELEASE = SECTION.list("ledger.fabricRelease")
+            .trait(Key.Trait.PROTECTION)
+            .added(
+                    "The [release of Fabric](../operate/fabric-releases.md) that the Go peers run, such as `3.1.6`. Further entries such as"
+                            + " `trade=2.5.17` are for single channels. Without it, a channel stops before a transaction on which releases disagree.");
+
     public static final Key<Integer> CACHE_MEBIBYTES = SECTION.count("ledger.cacheMebibytes", 0)
             .atLeast(0)
             .added(

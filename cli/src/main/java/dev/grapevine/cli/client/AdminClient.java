@@ -56,9 +56,9 @@ public record AdminClient(Connection connection) {
      *
      * @param from number of the first block whose transactions are checked again
      */
-    public void rebuild(String channel, long from, Progress progress) {
+    public void rebuild(String channel, long from, boolean appliesRelease, Progress progress) {
         RebuildLedger.Builder wanted =
-                RebuildLedger.newBuilder().setChannel(channel).setFrom(from);
+                RebuildLedger.newBuilder().setChannel(channel).setFrom(from).setApplyRelease(appliesRelease);
         operate(LedgerOperation.newBuilder().setRebuild(wanted), progress);
     }
 

@@ -55,6 +55,13 @@ final class RebuildCommand implements Callable<Integer> {
                     + " validation codes, which is much faster.")
     private long from;
 
+    @Option(
+            names = "--apply-release",
+            description =
+                    "Validate the blocks from --from on as the release in ledger.fabricRelease does, which may change"
+                            + " their codes. Otherwise each block keeps the rules that it had.")
+    private boolean appliesRelease;
+
     private volatile String progress = "checking the ledger for damage";
 
     @Override
@@ -63,7 +70,7 @@ final class RebuildCommand implements Callable<Integer> {
         try (Connection connection = node.open(node.address())) {
             AdminClient admin = new AdminClient(connection);
             height = node.output().during(() -> progress, () -> {
-                admin.rebuild(channel.name(), from, status -> progress = status);
+                admin.rebuild(channel.name(), from, appliesRelease, status -> progress = status);
                 return awaitEnd(admin);
             });
         }

@@ -5,13 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.ValueText;
+import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.DisputedException;
 import dev.grapevine.ledger.Replay;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.pvtstore.ReplayedPrivateData;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
+import dev.grapevine.ledger.store.Dispute;
 import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
@@ -31,6 +34,7 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,6 +48,7 @@ import picocli.CommandLine.Spec;
                     + " each block's validation codes and commit hash.",
             "If the blocks contain a peer's codes and hashes, differences are reported on stderr,"
                     + " and the exit code is 1.",
+            "The command lists the transactions on which Fabric's releases disagree. Without --fabric-release, it stops at the first.",
             "The orderers' signatures are not checked."
         },
         mixinStandardHelpOptions = true)
@@ -73,6 +78,9 @@ final class ReplayCommand implements Callable<Integer> {
                     "The state database of the channel's peers (leveldb). Peers with CouchDB refuse some" + " writes.")
     private StateDatabase database = StateDatabase.LEVELDB;
 
+    @Mixin
+    private ReleaseOption release;
+
     @Option(
             names = "--private-data",
             paramLabel = "FILE",
@@ -81,7 +89,10 @@ final class ReplayCommand implements Callable<Integer> {
                     + " each block then lists its private changes.")
     private @Nullable Path privateData;
 
-    @Option(names = "--json", description = "Print a line of JSON for each block: number, codes, commit_hash.")
+    @Option(
+            names = "--json",
+            description =
+                    "Print a line of JSON for each block: number, codes, commit_hash, and any disputed transactions.")
     private boolean json;
 
     @Option(names = "--explain", description = "Say why each invalid transaction is invalid.")
@@ -89,6 +100,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     private final Map<TxValidationCode, Integer> counts = new EnumMap<>(TxValidationCode.class);
     private long differences;
+    private long disputed;
 
     @Override
     public Integer call() {
@@ -99,6 +111,9 @@ final class ReplayCommand implements Callable<Integer> {
             if (!json) {
                 spec.commandLine().getOut().println(summary);
             }
+        } catch (DisputedException e) {
+            throw new CommandFailure(
+                    e.getMessage() + ". Give --fabric-release with the release that has validated the chain");
         } catch (UndecidableException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -134,7 +149,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private Replay replayInto(RocksStateStore store) {
-        return new Replay(store, database, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+        return new Replay(store, database, release.releases(), SignatureProvider.fastest(), ForkJoinPool.commonPool());
     }
 
     private String snapshot(Replay replay) throws IOException {
@@ -163,8 +178,15 @@ final class ReplayCommand implements Callable<Integer> {
         found.forEach(difference -> spec.commandLine().getErr().println("block " + block.number() + ": " + difference));
         block.codes()
                 .forEach(code -> counts.merge(TxValidationCode.forNumber(Byte.toUnsignedInt(code)), 1, Integer::sum));
+        List<Dispute.Difference> disputes =
+                block.dispute().map(Dispute::differences).orElse(List.of());
+        disputed += disputes.isEmpty() ? 0 : 1;
+        if (!json) {
+            disputes.forEach(dispute -> spec.commandLine().getOut().println("disputed: " + dispute.text()));
+        }
         if (json) {
             ObjectNode content = line.get();
+            disputes.forEach(dispute -> content.withArrayProperty("disputed").add(json(dispute)));
             if (explain) {
                 ObjectNode reasons = content.putObject("reasons");
                 block.reasons().forEach((index, reason) -> reasons.put(index.toString(), reason.text()));
@@ -178,6 +200,14 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
+    private static ObjectNode json(Dispute.Difference dispute) {
+        ObjectNode json = Json.object();
+        dispute.transaction().ifPresent(index -> json.put("transaction", index));
+        ObjectNode results = json.putObject("results");
+        dispute.results().forEach((rules, result) -> results.put(rules.last(), result));
+        return json;
+    }
+
     private static ObjectNode line(ValidatedBlock block) {
         ObjectNode line = Json.object().put("number", block.number());
         ArrayNode codes = line.putArray("codes");
@@ -185,11 +215,18 @@ final class ReplayCommand implements Callable<Integer> {
         return line.put("commit_hash", Hex.of(block.commitHash()));
     }
 
+    private String agreement() {
+        return disputed == 0
+                ? "no transaction is disputed among Fabric's releases up to v" + FabricRelease.NEWEST
+                : "Fabric's releases disagree on " + disputed + (disputed == 1 ? " block" : " blocks")
+                        + "; a peer whose release has other results there must join from a later snapshot";
+    }
+
     private String summary(Savepoint end) {
         String codes = counts.entrySet().stream()
                 .map(count -> String.format("%7d %s%n", count.getValue(), count.getKey()))
                 .collect(Collectors.joining());
         return end.height() + " blocks, " + (differences == 0 ? "no differences" : differences + " differences") + "\n"
-                + codes + "commit hash " + Hex.of(end.commitHash());
+                + codes + agreement() + "\ncommit hash " + Hex.of(end.commitHash());
     }
 }

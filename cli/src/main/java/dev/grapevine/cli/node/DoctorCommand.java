@@ -13,6 +13,7 @@ import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.config.UnnamedRelease;
 import dev.grapevine.peer.takeover.TakeoverCheck;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.health.HealthFinding;
@@ -87,6 +88,7 @@ public final class DoctorCommand implements Callable<Integer> {
         ExaminedPeer peer = ExaminedPeer.of(coreYaml, System.getenv());
         try (NodeResources resources = NodeResources.create(1, 1)) {
             List<Finding> findings = new ArrayList<>(peer.findings());
+            UnnamedRelease.in(peer.configuration().settings()).ifPresent(findings::add);
             findings.addAll(output.during(
                     () -> "calling the peer and its bootstrap peers", () -> examine(peer.configuration(), resources)));
             return findings;

@@ -50,6 +50,8 @@ final class ReportJson {
                 .put("different_blocks", tally.getDifferentBlocks())
                 .put("transactions_per_second", Math.round(channel.transactionsPerSecond()));
         new TreeMap<>(tally.getCodesMap()).forEach(json.putObject("codes")::put);
+        tally.getDisputesList()
+                .forEach(json.put("disputed_blocks", tally.getDisputedBlocks()).putArray("disputes")::add);
         ArrayNode differences = json.putArray("differences");
         for (Differences.InBlock block : channel.differences()) {
             ObjectNode entry = differences

@@ -106,10 +106,12 @@ final class ReportPage {
                 List.of("transactions compared", number(tally.getComparedTransactions())),
                 List.of("commit hashes compared", number(tally.getComparedHashes())),
                 List.of("blocks that differ", number(tally.getDifferentBlocks())),
+                List.of("blocks on which Fabric's releases disagree", number(tally.getDisputedBlocks())),
                 List.of(
                         "transactions per second, without pauses",
                         number(Math.round(channel.transactionsPerSecond())))));
         differences(channel);
+        disputes(tally);
         state(channel);
         trust(channel);
         table(
@@ -135,6 +137,17 @@ final class ReportPage {
         if (!channel.differences().isEmpty()) {
             page.paragraph(
                     "Please report these differences. A saved block contains your business data, so check it before you share it.");
+        }
+    }
+
+    private void disputes(Tally tally) {
+        if (tally.getDisputedBlocks() > 0) {
+            page.paragraph("Fabric's releases disagree on " + count(tally.getDisputedBlocks(), "block")
+                    + ". A new peer whose release has other results there must join from a later snapshot. Set"
+                    + " ledger.fabricRelease before the switch, or the channel stops at the next such block.");
+            table(
+                    List.of("first disputed transactions"),
+                    tally.getDisputesList().stream().map(List::of));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.Output;
 import dev.grapevine.cli.console.WrongUsage;
+import dev.grapevine.cli.ledger.ReleaseOption;
 import dev.grapevine.cli.node.Signals;
 import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -80,6 +81,9 @@ public final class ShadowCommand implements Callable<Integer> {
             description = "The Go peer's state database. With --peer-dir, it is detected.")
     private @Nullable StateDatabase database;
 
+    @Mixin
+    private ReleaseOption release = new ReleaseOption();
+
     @Option(
             names = "--snapshot",
             paramLabel = "DIR",
@@ -129,7 +133,8 @@ public final class ShadowCommand implements Callable<Integer> {
                 snapshots,
                 (long) mebibytesPerSecond << 20,
                 Optional.ofNullable(freeMebibytes).map(mebibytes -> LongMath.saturatedMultiply(mebibytes, 1 << 20)),
-                once);
+                once,
+                release.releases());
         try (Shadow shadow = Shadow.open(directory, source, settings)) {
             // A signal is the normal end of a shadow that follows. Any other must not exit as if it had compared
             // everything.

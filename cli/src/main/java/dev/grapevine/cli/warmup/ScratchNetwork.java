@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.settings.ElectionKeys;
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.script.ScriptedShim;
@@ -22,6 +23,7 @@ import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
@@ -145,6 +147,7 @@ final class ScratchNetwork {
                 directory.resolve(name));
         PeerOptions options = PeerOptions.embedded(node)
                 .with(Map.of(
+                        LedgerKeys.FABRIC_RELEASE.name(), FabricRelease.NEWEST.toString(),
                         ElectionKeys.USE_LEADER_ELECTION.name(), false,
                         ElectionKeys.ORG_LEADER.name(), leader.isEmpty(),
                         MembershipKeys.BOOTSTRAP.name(),

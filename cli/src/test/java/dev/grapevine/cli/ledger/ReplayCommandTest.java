@@ -11,6 +11,7 @@ import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.ledger.ReleaseChains;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,6 +93,52 @@ class ReplayCommandTest {
         JsonNode second = new ObjectMapper().readTree(lines.get(1));
         assertThat(second.get("codes").get(0).asInt()).isEqualTo(2);
         assertThat(second.get("commit_hash").asText()).hasSize(64);
+    }
+
+    private void writeDisputedChain() throws IOException {
+        for (Block block : ReleaseChains.disputed()) {
+            write(block);
+        }
+    }
+
+    @Test
+    void saysThatNoTransactionIsDisputed() {
+        assertThat(replay().out()).contains("no transaction is disputed among Fabric's releases up to v3.1.6");
+    }
+
+    @Test
+    void listsTheDisputedTransactions() throws IOException {
+        writeDisputedChain();
+
+        CommandRun run = replay("--fabric-release", "v3.1.6");
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out()).contains("disputed: transaction 4:0 (", "Fabric's releases disagree on 4 blocks");
+        assertThat(replay("--fabric-release", "3.1.6", "--json")
+                        .out()
+                        .lines()
+                        .toList()
+                        .get(4))
+                .contains(
+                        "\"disputed\":[{\"transaction\":0,",
+                        "\"3.1.5\":\"VALID\"",
+                        "\"3.1.6\":\"ENDORSEMENT_POLICY_FAILURE\"");
+    }
+
+    @Test
+    void stopsBeforeADisputedTransactionWithoutARelease() throws IOException {
+        writeDisputedChain();
+
+        CommandRun run = replay();
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("Fabric's releases disagree: transaction 4:0", "--fabric-release");
+    }
+
+    @Test
+    void refusesAVagueReleaseAndWarnsOfAnUnknownOne() {
+        assertThat(replay("--fabric-release", "3.1").exitCode()).isEqualTo(2);
+        assertThat(replay("--fabric-release", "9.0.0").err()).startsWith("Fabric 9.0.0 is newer");
     }
 
     @Test

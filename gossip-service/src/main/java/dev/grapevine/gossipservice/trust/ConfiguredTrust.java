@@ -7,6 +7,8 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.gossipservice.replication.ChannelSettings;
 import dev.grapevine.gossipservice.replication.ChannelTrust;
@@ -16,6 +18,7 @@ import dev.grapevine.proto.Verdict;
 import java.util.Optional;
 import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Config;
 
 /** Trust by the local MSP and the configurations of the joined channels. */
 public final class ConfiguredTrust implements ChannelTrust {
@@ -55,11 +58,21 @@ public final class ConfiguredTrust implements ChannelTrust {
         return open(channel, configBlock, block -> ChannelConfig.ofBlock(block, provider));
     }
 
-    /** As {@link #open(ChannelId, ByteString)}, and shares a configuration that has been read already if the block holds the same one. */
-    public Verdict<ChannelSettings> open(ChannelId channel, ByteString configBlock, ChannelConfig known) {
-        return known.provider().equals(provider)
-                ? open(channel, configBlock, known::orOfBlock)
-                : open(channel, configBlock);
+    /**
+     * As {@link #open(ChannelId, ByteString)}, for a block in a peer's ledger, whose validation decides whether the configuration is acceptable.
+     *
+     * @param known is shared if the block holds the same configuration
+     */
+    public Verdict<ChannelSettings> open(
+            ChannelId channel, ByteString configBlock, ChannelConfig known, FabricRules rules) {
+        return open(
+                channel,
+                configBlock,
+                block -> AnyRelease.read(
+                        rules,
+                        release -> known.provider().equals(provider) && known.rules() == release
+                                ? known.orOfBlock(block)
+                                : ChannelConfig.ofBlock(block, provider, release)));
     }
 
     private Verdict<ChannelSettings> open(
@@ -84,10 +97,10 @@ public final class ConfiguredTrust implements ChannelTrust {
      * @param envelope a serialised common.ConfigEnvelope
      * @param block number of the last block of the snapshot: no later one is worked in
      */
-    public Verdict<ChannelSettings> open(ChannelId channel, ByteString envelope, long block) {
+    public Verdict<ChannelSettings> open(ChannelId channel, ByteString envelope, long block, FabricRules rules) {
         try {
-            return ChannelConfig.of(
-                            channel, ChannelConfig.parseEnvelope(envelope).getConfig(), provider)
+            Config message = ChannelConfig.parseEnvelope(envelope).getConfig();
+            return AnyRelease.read(rules, release -> ChannelConfig.of(channel, message, provider, release))
                     .map(config -> enforce(config, block));
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-config", "not a configuration: " + e.getMessage());

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  */
 public record FolderFormat(int number) {
     /** The format of a node's whole directory, a peer's ledgers included. The number grows whenever they store something new. */
-    public static final FolderFormat CURRENT = new FolderFormat(14);
+    public static final FolderFormat CURRENT = new FolderFormat(15);
 
     /**
      * Refuses a folder that is beyond this version.

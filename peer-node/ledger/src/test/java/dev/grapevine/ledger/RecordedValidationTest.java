@@ -50,6 +50,7 @@ class RecordedValidationTest {
         assertThat(chain.cases().stream().skip(1))
                 .isNotEmpty()
                 .allMatch(each -> !ClaimedVerdict.of(each.block()).commitHash().isEmpty());
-        assertThat(chain.firstDifference(database, scratch)).isEmpty();
+        assertThat(chain.firstDifference(database, ReleaseChains.named("3.1.5"), scratch))
+                .isEmpty();
     }
 }

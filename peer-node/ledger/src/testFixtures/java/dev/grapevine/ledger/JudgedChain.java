@@ -1,6 +1,7 @@
 package dev.grapevine.ledger;
 
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -72,14 +73,16 @@ public record JudgedChain(List<Case> cases) {
      * Validates the chain, and describes the first case whose codes, commit hash or snapshot differ from the Go peer's, or that
      * has a wrong reason for an invalid transaction.
      *
+     * @param releases that of the Go peer
      * @param scratch an empty directory for the snapshots
      */
-    public Optional<String> firstDifference(StateDatabase database, Path scratch) throws IOException {
+    public Optional<String> firstDifference(StateDatabase database, FabricReleases releases, Path scratch)
+            throws IOException {
         ChannelId channel = ChannelConfig.ofBlock(cases.get(0).block(), SignatureProvider.fastest())
                 .value()
                 .channel();
         try (RocksStateStore store = RocksStateStore.temporary(channel)) {
-            Replay replay = new Replay(store, database, SignatureProvider.fastest(), Runnable::run);
+            Replay replay = new Replay(store, database, releases, SignatureProvider.fastest(), Runnable::run);
             ReasonCheck reasons = new ReasonCheck();
             for (Case each : cases) {
                 List<String> differences = new ArrayList<>();

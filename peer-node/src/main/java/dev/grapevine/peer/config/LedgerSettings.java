@@ -2,6 +2,7 @@ package dev.grapevine.peer.config;
 
 import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.PeerBackup;
@@ -58,7 +59,13 @@ public final class LedgerSettings {
                 new QuerySettings(
                         values.get(LedgerKeys.INTERNAL_QUERY_LIMIT), new ReadCache(values.get(LedgerKeys.CACHE_SIZE))),
                 values.get(LedgerKeys.TRUST_VALIDATION_CODES),
-                history(values));
+                history(values),
+                releases(values));
+    }
+
+    /** Returns the releases in values that {@link PeerReader} has accepted. */
+    public static FabricReleases releases(SettingValues values) {
+        return FabricReleases.parse(values.get(LedgerKeys.FABRIC_RELEASE));
     }
 
     private static HistoryMode history(SettingValues values) {

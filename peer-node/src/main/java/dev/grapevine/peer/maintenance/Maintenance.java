@@ -4,6 +4,7 @@ import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.LoadedOptions;
 import dev.grapevine.proto.ChannelId;
@@ -84,7 +85,12 @@ public final class Maintenance implements LedgerOperations.Work {
                 report.setRepair(repair.run(wanted.getRepair(), progress)).build();
             case REBUILD -> {
                 RebuildLedger request = wanted.getRebuild();
-                channels.require(request.getChannel()).ledger().rebuild(request.getFrom(), progress);
+                RocksLedger ledger = channels.require(request.getChannel()).ledger();
+                if (request.getApplyRelease()) {
+                    ledger.rebuildUnderRelease(request.getFrom(), progress);
+                } else {
+                    ledger.rebuild(request.getFrom(), progress);
+                }
                 yield report.setRebuild(true).build();
             }
             case KIND_NOT_SET ->

@@ -108,7 +108,8 @@ public record StoppedLedgers(
                     ForkJoinPool.commonPool());
             ValidationSettings validation = new ValidationSettings(
                             repairing.database(), repairing.provider(), Runnable::run)
-                    .withHistory(repairing.history());
+                    .withHistory(repairing.history())
+                    .with(repairing.releases());
             return work.run(new StoppedLedgers(
                     lock, ledgers, validation, repairing, new Takeover(directory, snapshots, ledgers, validation)));
         } catch (GoPeerLock.HeldException e) {

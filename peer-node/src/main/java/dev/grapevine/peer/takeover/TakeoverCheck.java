@@ -19,6 +19,7 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.config.UnnamedRelease;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -183,6 +184,7 @@ public final class TakeoverCheck {
                             + " need it."));
         }
         settings.warnings().forEach(warning -> findings.add(Finding.note(warning, keyOf(warning), "")));
+        UnnamedRelease.in(configuration.settings()).ifPresent(findings::add);
         if (!configuration.settings().get(ElectionKeys.ORG_LEADER)
                 && !configuration.settings().get(DeliveryKeys.BLOCK_GOSSIP_ENABLED)) {
             findings.add(Finding.note(

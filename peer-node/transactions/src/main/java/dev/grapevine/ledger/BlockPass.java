@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -226,6 +227,7 @@ final class BlockPass {
                 privateSets.list(definitions),
                 kinds,
                 reasons,
-                trusted);
+                trusted,
+                Optional.empty());
     }
 }

@@ -1,13 +1,18 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.configuration.ConfigChanges;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.endorsement.EndorsementPolicies;
+import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.store.Dispute;
 import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
-import java.util.List;
+import dev.grapevine.proto.Verdict;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
@@ -18,6 +23,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 public final class BlockValidator {
     private final StateStore store;
     private final StateDatabase database;
+    private final LongFunction<Optional<FabricRules>> releases;
     private volatile ChannelRules rules;
     private Definitions definitions;
     private EndorsementPolicies policies;
@@ -27,18 +33,43 @@ public final class BlockValidator {
      *
      * @param next the rules for the blocks after it
      */
-    public record Decision(ValidatedBlock outcome, ChannelRules next) {}
+    public record Decision(ValidatedBlock outcome, ChannelRules next) {
+        public Decision with(Dispute dispute) {
+            return new Decision(outcome.with(dispute), next);
+        }
+    }
+
+    /** Validates all blocks as the release does under which the configuration was read. */
+    public BlockValidator(StateStore store, StateDatabase database, ChannelRules rules) {
+        this(store, database, rules, any -> Optional.of(rules.config().rules()));
+    }
 
     /**
      * @param database of the peers whose verdicts are to be reproduced
      * @param rules of the newest configuration that is in the store; of the genesis block if there is none yet
+     * @param releases the rules for each block number. Where it names none, validation stops before a disputed block
      */
-    public BlockValidator(StateStore store, StateDatabase database, ChannelRules rules) {
+    public BlockValidator(
+            StateStore store,
+            StateDatabase database,
+            ChannelRules rules,
+            LongFunction<Optional<FabricRules>> releases) {
+        this.releases = releases;
         this.store = store;
         this.database = database;
         this.rules = rules;
         this.definitions = new Definitions(store, rules.config());
         this.policies = new EndorsementPolicies(rules.config().policies());
+        followRelease();
+    }
+
+    /** Returns the present configuration under the rules of the next block. */
+    private Verdict<ChannelRules> wantedRules() {
+        return rules.under(releases.apply(store.savepoint().height()).orElse(FabricRules.ORIGINAL));
+    }
+
+    private void followRelease() {
+        wantedRules().accepted().filter(wanted -> wanted != rules).ifPresent(this::enter);
     }
 
     /** Under which the blocks to come are to be examined. */
@@ -50,7 +81,7 @@ public final class BlockValidator {
      * Decides a block and writes everything that follows from it at once.
      *
      * @param block the next one after those in the store; one that was examined under other rules is examined again
-     * @throws dev.grapevine.ledger.form.UndecidableException if a transaction can be given no code: then the channel ends here
+     * @throws UndecidableException if a transaction can be given no code: then the channel ends here
      */
     public ValidatedBlock commit(ExaminedBlock block) {
         return commit(block, () -> {});
@@ -65,19 +96,26 @@ public final class BlockValidator {
 
     /** Decides the next block, and writes nothing. Fails as {@link #commit(ExaminedBlock)} does. */
     public Decision validate(ExaminedBlock block) {
-        BlockPass pass = begin(block.number());
-        ChannelRules next = rules;
         if (block.number() == 0) {
-            pass.acceptGenesis(block.block().getData().getData(0));
-        } else {
-            List<ExaminedTransaction> transactions = block.rules() == rules
-                    ? block.transactions()
-                    : rules.examine(block.block()).transactions();
-            for (ExaminedTransaction transaction : transactions) {
-                next = pass.decide(transaction, next);
-            }
+            Decision trusted = apply(block.block(), ByteString.EMPTY, false);
+            return new BlockTrial(store, database, block)
+                    .ofGenesis(trusted.outcome())
+                    .map(trusted::with)
+                    .orElse(trusted);
         }
-        return new Decision(pass.outcome(block.block(), commitHash(), false), next);
+        requireNext(block.number());
+        Optional<FabricRules> named = releases.apply(block.number());
+        Verdict<ChannelRules> wanted = wantedRules();
+        if (named.isPresent() && !wanted.isAccepted()) {
+            throw new UndecidableException("the channel's configuration is refused under the rules of Fabric "
+                    + named.get() + ": " + wanted.rejection());
+        }
+        ExaminedBlock examined = block.rules() == rules ? block : rules.examine(block.block());
+        Decision decision = new BlockTrial(store, database, examined).decide(definitions, policies);
+        if (named.isEmpty() && decision.outcome().dispute().isPresent()) {
+            throw new DisputedException(decision.outcome().dispute().get());
+        }
+        return decision;
     }
 
     /**
@@ -87,9 +125,11 @@ public final class BlockValidator {
      * @param trusted whether the codes are those of a replaced Go peer
      */
     public Decision apply(Block block, ByteString codes, boolean trusted) {
-        BlockPass pass = begin(block.getHeader().getNumber());
+        long number = block.getHeader().getNumber();
+        requireNext(number);
+        BlockPass pass = new BlockPass(number, store, database, rules.config().rules(), definitions, policies);
         ChannelRules next = rules;
-        if (block.getHeader().getNumber() == 0) {
+        if (number == 0) {
             pass.acceptGenesis(block.getData().getData(0));
         } else {
             for (int index = 0; index < codes.size(); index++) {
@@ -105,12 +145,11 @@ public final class BlockValidator {
         return store.savepoint().commitHash();
     }
 
-    private BlockPass begin(long number) {
+    private void requireNext(long number) {
         if (number != store.savepoint().height()) {
             throw new IllegalArgumentException(
                     "the next block to validate is " + store.savepoint().height() + ", not " + number);
         }
-        return new BlockPass(number, store, database, rules.config().rules(), definitions, policies);
     }
 
     /** Writes everything that follows from a decision about the next block. */
@@ -124,6 +163,7 @@ public final class BlockValidator {
         } else if (outcome.updates().spaces().keySet().stream().anyMatch(Definitions::areIn)) {
             definitions.forget();
         }
+        followRelease();
         return outcome;
     }
 

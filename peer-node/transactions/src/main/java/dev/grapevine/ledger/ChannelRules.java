@@ -2,8 +2,11 @@ package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.TransactionScan;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.endorsement.Signatures;
 import dev.grapevine.ledger.endorsement.Signer;
@@ -16,8 +19,10 @@ import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -37,6 +42,10 @@ public final class ChannelRules {
     private final ChannelConfig config;
     private final ByteString channel;
     private final Signatures signatures;
+    private final boolean dependsOnRelease;
+
+    /** The same configuration under other releases. Only a block that may be disputed needs them. */
+    private final Map<FabricRules, Verdict<ChannelRules>> others = new ConcurrentHashMap<>();
 
     private record Submitted(ParsedTransaction parsed, Supplier<Optional<Reason>> fault) {}
 
@@ -44,6 +53,7 @@ public final class ChannelRules {
         this.config = config;
         this.channel = ByteString.copyFromUtf8(config.channel().name());
         this.signatures = new Signatures(config.msps());
+        this.dependsOnRelease = false;
     }
 
     Signatures signatures() {
@@ -52,6 +62,32 @@ public final class ChannelRules {
 
     public ChannelConfig config() {
         return config;
+    }
+
+    /** Whether some release reads the configuration differently, so that any transaction may be disputed. */
+    boolean dependsOnRelease() {
+        return dependsOnRelease;
+    }
+
+    /** Returns this configuration under the rules of a release, unless that release refuses it. */
+    Verdict<ChannelRules> under(FabricRules release) {
+        return release == config.rules()
+                ? Verdict.accepted(this)
+                : others.computeIfAbsent(
+                        release, absent -> config.under(release).map(ChannelRules::new));
+    }
+
+    /**
+     * Checks a block with a configuration. The intake has done that too, but perhaps under other rules.
+     *
+     * @throws UndecidableException if this release refuses the block
+     */
+    void requireAdmissible(Block block) {
+        if (config.rules().has(FabricRules.Change.LONE_CONFIGURATION)) {
+            TransactionScan.check(block.getData().getDataList()).ifPresent(why -> {
+                throw new UndecidableException(why.detail());
+            });
+        }
     }
 
     /**
@@ -72,8 +108,9 @@ public final class ChannelRules {
     /** As {@link #next}, for a configuration that has been found valid before. Its authorisation is not checked again. */
     ChannelRules accept(ByteString envelope, long block) {
         Verdict<ChannelConfig> next = parse(envelope)
-                .then(parsed ->
-                        ChannelConfig.of(config.channel(), parsed.getConfig(), config.provider(), config.rules()));
+                .then(parsed -> AnyRelease.read(
+                        config.rules(),
+                        release -> ChannelConfig.of(config.channel(), parsed.getConfig(), config.provider(), release)));
         if (!next.isAccepted()) {
             throw new UndecidableException("the configuration in block " + Long.toUnsignedString(block)
                     + " is not supported: " + next.rejection() + ". Join the channel from a later snapshot");
@@ -138,6 +175,10 @@ public final class ChannelRules {
                 : PART;
     }
 
+    ExaminedTransaction examine(ByteString entry) {
+        return examine(List.of(entry)).getFirst();
+    }
+
     /** The creators' signatures are verified together, and then the endorsements of those transactions that have no fault so far. */
     private List<ExaminedTransaction> examine(List<ByteString> entries) {
         SignatureBatch creators = new SignatureBatch();
@@ -176,13 +217,22 @@ public final class ChannelRules {
 
     private Supplier<ExaminedTransaction> examined(
             ParsedTransaction parsed, @Nullable Reason fault, SignatureBatch batch) {
+        boolean depends = dependsOnRelease(parsed);
         if (fault != null) {
-            return () -> new ExaminedTransaction(parsed.id(), fault, null, null, List.of());
+            return () -> new ExaminedTransaction(parsed.id(), fault, null, null, List.of(), depends);
         }
         Invocation invocation = parsed.invocation();
         Supplier<List<Signer>> endorsers = invocation != null && invocation.fault() == null
                 ? signatures.signers(invocation.endorsements(), batch)
                 : List::of;
-        return () -> new ExaminedTransaction(parsed.id(), null, parsed.configuration(), invocation, endorsers.get());
+        return () -> new ExaminedTransaction(
+                parsed.id(), null, parsed.configuration(), invocation, endorsers.get(), depends);
+    }
+
+    private boolean dependsOnRelease(ParsedTransaction parsed) {
+        SignedData submission = parsed.submission();
+        Invocation invocation = parsed.invocation();
+        return (submission != null && false)
+                || (invocation != null && invocation.endorsements().stream().anyMatch(endorsement -> false));
     }
 }

@@ -1,6 +1,8 @@
 package dev.grapevine.ledger;
 
+import dev.grapevine.crypto.TransactionHeader;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /**
@@ -11,5 +13,14 @@ import org.hyperledger.fabric.protos.common.Block;
 public record ExaminedBlock(Block block, ChannelRules rules, List<ExaminedTransaction> transactions) {
     public long number() {
         return block.getHeader().getNumber();
+    }
+
+    /** Whether any entry claims to be a configuration, even a malformed one. */
+    boolean hasConfiguration() {
+        return IntStream.range(0, transactions.size())
+                .filter(index -> transactions.get(index).invocation() == null)
+                .anyMatch(index -> TransactionHeader.of(block.getData().getData(index))
+                        .filter(TransactionHeader::isChannelConfiguration)
+                        .isPresent());
     }
 }

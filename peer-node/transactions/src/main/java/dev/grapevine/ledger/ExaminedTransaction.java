@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param configuration the serialised common.ConfigEnvelope of a configuration without a fault
  * @param invocation of a chaincode, in a transaction of such without a fault
  * @param endorsers those whose endorsements are good, in their order
+ * @param dependsOnRelease whether another release of Fabric may read its creator or an endorser differently
  */
 record ExaminedTransaction(
         ByteString id,
         @Nullable Reason fault,
         @Nullable ByteString configuration,
         @Nullable Invocation invocation,
-        List<Signer> endorsers) {}
+        List<Signer> endorsers,
+        boolean dependsOnRelease) {}

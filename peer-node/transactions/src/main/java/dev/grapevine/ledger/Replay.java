@@ -1,6 +1,10 @@
 package dev.grapevine.ledger;
 
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRelease;
+import dev.grapevine.crypto.release.FabricReleases;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
@@ -11,6 +15,7 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Block;
@@ -23,20 +28,33 @@ import org.jspecify.annotations.Nullable;
 public final class Replay {
     private final StateStore store;
     private final StateDatabase database;
+    private final FabricReleases releases;
     private final SignatureProvider provider;
     private final Executor workers;
     private @Nullable BlockValidator validator;
     private @Nullable ValidationRun run;
     private BlockHeader last = BlockHeader.getDefaultInstance();
 
+    /** Validates as the newest release of Fabric does. */
+    public Replay(StateStore store, StateDatabase database, SignatureProvider provider, Executor workers) {
+        this(store, database, FabricReleases.of(FabricRelease.NEWEST), provider, workers);
+    }
+
     /**
      * @param store an empty one
      * @param database of the peers whose verdicts are wanted
+     * @param releases of those peers; if the channel has none, the replay stops before a disputed block
      * @param provider what signatures are checked with
      * @param workers where they are checked
      */
-    public Replay(StateStore store, StateDatabase database, SignatureProvider provider, Executor workers) {
+    public Replay(
+            StateStore store,
+            StateDatabase database,
+            FabricReleases releases,
+            SignatureProvider provider,
+            Executor workers) {
         this.store = store;
+        this.releases = releases;
         this.database = database;
         this.provider = provider;
         this.workers = workers;
@@ -53,7 +71,9 @@ public final class Replay {
         while (blocks.hasNext()) {
             Block next = blocks.next();
             if (validator == null || run == null) {
-                validator = new BlockValidator(store, database, new ChannelRules(genesis(next)));
+                ChannelConfig config = genesis(next);
+                Optional<FabricRules> named = releases.named(config.channel());
+                validator = new BlockValidator(store, database, new ChannelRules(config), any -> named);
                 run = new ValidationRun(validator, workers);
             }
             run.add(next);
@@ -66,7 +86,7 @@ public final class Replay {
     }
 
     private ChannelConfig genesis(Block first) {
-        return ChannelConfig.ofBlock(first, provider)
+        return AnyRelease.read(FabricRules.NEWEST, rules -> ChannelConfig.ofBlock(first, provider, rules))
                 .accepted()
                 .orElseThrow(
                         () -> new IllegalArgumentException("the first block is not the genesis block of a channel"));

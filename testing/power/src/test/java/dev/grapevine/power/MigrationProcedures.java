@@ -1,5 +1,6 @@
 package dev.grapevine.power;
 
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.ledger.pvtstore.ImportRecord;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.migration.shadow.Shadow;
@@ -81,7 +82,8 @@ final class MigrationProcedures {
                         List.of(),
                         0,
                         Optional.of(0L),
-                        true))) {
+                        true,
+                        FabricReleases.NONE))) {
             var unused = follower.run(Progress.NONE, report -> {});
         }
     }

@@ -2,6 +2,7 @@ package dev.grapevine.cli.node.init;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.grapevine.cli.console.Json;
+import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.proto.MspId;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -41,7 +42,9 @@ record CoreYamlText(
                 state: {enabled: true} # fetch missing blocks from other peers
               deliveryclient:
                 # blockGossipEnabled: true # set this if Go peers of this organisation are static followers, and none of them pulls for itself
-            %soperations:
+            %sledger:
+              fabricRelease: %s # change this if the channels' Go peers run another release of Fabric
+            operations:
               listenAddress: %s # the status page, /readyz and /metrics
             metrics:
               provider: prometheus
@@ -58,6 +61,7 @@ record CoreYamlText(
                 bootstrap.stream().map(CoreYamlText::quoted).collect(Collectors.joining(", ")),
                 supply(),
                 overrides(),
+                FabricRelease.NEWEST,
                 quoted(addresses.operations()));
     }
 

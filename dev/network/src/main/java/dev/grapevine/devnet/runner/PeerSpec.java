@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.runner;
 
 import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public record PeerSpec(MemberFiles member, Endpoint endpoint, Path storage, Map<
     public static PeerSpec of(MemberFiles member, Endpoint endpoint, Path storage) {
         return new PeerSpec(member, endpoint, storage, Map.of())
                 .with("peer.id", member.name())
+                .with("ledger.fabricRelease", FabricRelease.NEWEST.toString())
                 .with("peer.listenAddress", LOOPBACK + ":" + endpoint.port())
                 .with("peer.gossip.externalEndpoint", endpoint.toString())
                 .with("peer.gossip.useLeaderElection", false)

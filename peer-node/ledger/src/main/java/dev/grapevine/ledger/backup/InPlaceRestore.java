@@ -7,6 +7,7 @@ import dev.grapevine.base.files.DurableFile;
 import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.base.lock.DirectoryOwner;
+import dev.grapevine.ledger.commit.RuleHistory;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
@@ -177,6 +178,7 @@ public record InPlaceRestore(Restore restore, Path data) {
             }
             for (ChannelId channel : channels()) {
                 recordFormerHeight(channel);
+                keepLaterRules(channel);
             }
             return audits;
         } catch (IOException e) {
@@ -208,6 +210,21 @@ public record InPlaceRestore(Restore restore, Path data) {
         kept.write(former, isOpenEnded);
         PreResetHeight goal = Restore.formerHeight(staged(), channel);
         goal.write(Math.max(goal.read(), former > restored ? former : 0), isOpenEnded || former < restored);
+    }
+
+    /** Has the blocks after the backup validated under the rules that the replaced ledger gave them. */
+    private void keepLaterRules(ChannelId channel) throws IOException {
+        Path kept = LedgerFile.DATABASE.in(formerHeights().resolve(channel.name()));
+        RuleHistory replaced;
+        try {
+            replaced = RuleHistory.of(LedgerFile.DATABASE.in(data, channel));
+        } catch (IOException damaged) {
+            return;
+        }
+        DurableDirectories.create(formerHeights().resolve(channel.name()));
+        RuleHistory.of(kept).continueWith(replaced, 0);
+        RuleHistory.of(LedgerFile.DATABASE.in(staged(), channel))
+                .continueWith(RuleHistory.of(kept), restore.backup().heights().getOrDefault(channel, 0L));
     }
 
     private Result exchange(List<VerifiedLedger> audits) throws IOException {

@@ -3,6 +3,8 @@ package dev.grapevine.ledger.commit;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.time.Pool;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.ChannelRules;
@@ -47,27 +49,27 @@ public record ChannelStores(RocksStateStore state, @Nullable PrivateTables priva
     }
 
     /** Returns a validator for the block that follows the state. */
-    public BlockValidator validator(ChannelId channel, ValidationSettings settings) {
-        return new BlockValidator(
-                state, settings.database(), new ChannelRules(configuration(channel, settings.provider())));
+    public BlockValidator validator(ChannelId channel, ValidationSettings settings, RuleHistory history) {
+        FabricRules next = history.at(state.savepoint().height()).orElse(FabricRules.ORIGINAL);
+        Verdict<ChannelConfig> config =
+                AnyRelease.read(next, rules -> configuration(channel, settings.provider(), rules));
+        if (!config.isAccepted()) {
+            throw state.chain().damaged("the configuration in its state is refused: " + config.rejection(), null);
+        }
+        return new BlockValidator(state, settings.database(), new ChannelRules(config.value()), history::at);
     }
 
     /** The configuration after the last validated block, or the one that the channel begins with. */
-    private ChannelConfig configuration(ChannelId channel, SignatureProvider provider) {
+    private Verdict<ChannelConfig> configuration(ChannelId channel, SignatureProvider provider, FabricRules rules) {
         BlockStore chain = state.chain();
         StateEntry stored = state.get(Space.CHANNEL, Space.CONFIGURATION_KEY);
-        Verdict<ChannelConfig> config;
         try {
-            config = stored == null
-                    ? ChannelConfig.ofBlock(chain.genesis(), provider)
+            return stored == null
+                    ? ChannelConfig.ofBlock(chain.genesis(), provider, rules)
                     : ChannelConfig.of(
-                            channel, ChannelConfig.parseEnvelope(stored.value()).getConfig(), provider);
+                            channel, ChannelConfig.parseEnvelope(stored.value()).getConfig(), provider, rules);
         } catch (InvalidProtocolBufferException e) {
             throw chain.damaged("the configuration in its state does not parse", e);
         }
-        if (!config.isAccepted()) {
-            throw chain.damaged("the configuration in its state is refused: " + config.rejection(), null);
-        }
-        return config.value();
     }
 }

@@ -20,9 +20,16 @@ public final class OfflineValidation implements AutoCloseable {
     private final BlockStore store;
     private final Validation validation;
 
-    /** @param archive has the ledger's pruned blocks */
+    /**
+     * @param history of the ledger whose blocks these are
+     * @param archive has the ledger's pruned blocks
+     */
     public OfflineValidation(
-            ChannelId channel, BlockStore store, ValidationSettings settings, Optional<ObjectStore> archive) {
+            ChannelId channel,
+            BlockStore store,
+            ValidationSettings settings,
+            RuleHistory history,
+            Optional<ObjectStore> archive) {
         this.store = store;
         ServedBlocks served = new ServedBlocks(
                 channel,
@@ -32,7 +39,8 @@ public final class OfflineValidation implements AutoCloseable {
                 Meters.NONE,
                 () -> {},
                 block -> Optional.empty());
-        this.validation = new Validation(channel, store, served, settings, Meters.NONE, Instant::now, blocks -> {});
+        this.validation =
+                new Validation(channel, store, served, settings, history, Meters.NONE, Instant::now, blocks -> {});
     }
 
     /** Validates all blocks that can be validated, and returns the state after them. */

@@ -5,6 +5,7 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATED_HEIGHT;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.base.time.Pool;
 import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -17,6 +18,7 @@ import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainInfo;
+import dev.grapevine.ledger.blockstore.DisputedBlocks;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.NoStateException;
@@ -30,6 +32,7 @@ import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.rocks.LedgerFaults;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.statedb.HistoryUpkeep;
@@ -43,6 +46,7 @@ import dev.grapevine.state.Ledger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -69,7 +73,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final BlockStore store;
     private final Chain chain;
     private final ServedBlocks blocks;
+    private final ValidationSettings settings;
     private final Validation validation;
+    private final DisputedBlocks disputed;
     private final SnapshotRequests snapshots;
     private final @Nullable ChannelPrivateData privateData;
     private final Pruner pruner;
@@ -92,7 +98,8 @@ public final class RocksLedger implements Ledger, AutoCloseable {
             Runnable sync,
             Scheduler loop,
             Executor readers,
-            Meters meters) {
+            Meters meters)
+            throws IOException {
         this.channel = channel;
         this.store = store;
         this.loop = loop;
@@ -104,7 +111,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
         this.invalid = new InvalidTransactionLog(channel, chain, readers, System::nanoTime);
         this.blocks = new ServedBlocks(channel, store, chain, archive, meters, this::changed, this::admit);
-        this.validation = new Validation(channel, store, blocks, settings, meters, loop::wallTime, this::validated);
+        this.settings = settings;
+        this.disputed = new DisputedBlocks(channel, store);
+        RuleHistory history = RuleHistory.resume(store, settings.releases().named(channel));
+        this.validation =
+                new Validation(channel, store, blocks, settings, history, meters, loop::wallTime, this::validated);
         // The chain's height is read first, since a block may be committed between the two reads.
         conditions().derive(Condition.VALIDATING, () -> validation.progress(chain.height()));
         this.privateData = validation.privateData(chain::height, loop, readers);
@@ -139,6 +150,9 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         } catch (RuntimeException e) {
             store.close();
             throw e;
+        } catch (IOException e) {
+            store.close();
+            throw LedgerFaults.of(channel, store.directory(), e);
         }
         ledger.committer.start();
         ledger.indexes().resume();
@@ -185,6 +199,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     }
 
     @Override
+    public NavigableSet<Long> disputedBlocks() {
+        return disputed.numbers();
+    }
+
+    @Override
     public void append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {
         append(block, null, done);
     }
@@ -216,6 +235,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
 
     private void validated(List<ValidatedBlock> decided) {
         decided.forEach(invalid::add);
+        decided.forEach(disputed::remember);
         // A rebuild begins at block 0, and counts anew.
         if (decided.stream().anyMatch(block -> block.trusted() || block.number() == 0)) {
             trusted = chain.trusted();
@@ -437,6 +457,19 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      * @throws OperationRefusedException if a condition prevents the rebuild, such as damage that the audit has found
      */
     public void rebuild(long from, Progress progress) {
+        rebuild(from, false, progress);
+    }
+
+    /** As {@link #rebuild(long, Progress)}, but the blocks from {@code from} on get the rules of the release that is named now. */
+    public void rebuildUnderRelease(long from, Progress progress) {
+        if (settings.releases().named(channel).isEmpty()) {
+            throw new OperationRefusedException(LedgerKeys.FABRIC_RELEASE + " names no release for channel " + channel
+                    + "; set it, and restart the peer");
+        }
+        rebuild(from, true, progress);
+    }
+
+    private void rebuild(long from, boolean appliesRelease, Progress progress) {
         // The remedy for a ledger without its first blocks would delete this one, which only lacks a setting.
         if (blocks.binding().note().first() == 0 && blocks.first() > 0) {
             throw withoutArchive(blocks.binding().note().unconfigured());
@@ -457,7 +490,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("the ledger of channel " + channel + " cannot be checked", e);
         }
-        validation.restart(from);
+        validation.restart(from, appliesRelease);
         committer.wake();
     }
 

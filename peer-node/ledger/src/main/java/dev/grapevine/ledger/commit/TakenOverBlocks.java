@@ -5,11 +5,13 @@ import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.BlockValidator.Decision;
 import dev.grapevine.ledger.ChannelRules;
+import dev.grapevine.ledger.DisputedException;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.GoResults;
 import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.ledger.store.Dispute;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
@@ -85,6 +87,8 @@ final class TakenOverBlocks {
         Decision own;
         try {
             own = validator.validate(examined.get());
+        } catch (DisputedException e) {
+            return trust(validator, block, go, Dispute.REASON_TO_TRUST).with(e.dispute());
         } catch (UndecidableException e) {
             return trust(validator, block, go, String.valueOf(e.getMessage()));
         }
@@ -94,6 +98,10 @@ final class TakenOverBlocks {
                 requireSameWrites(validator, own.outcome(), go);
             }
             return own;
+        }
+        Optional<Dispute> dispute = own.outcome().dispute().filter(found -> found.someReleaseGives(go.codes()));
+        if (dispute.isPresent()) {
+            return trust(validator, block, go, Dispute.REASON_TO_TRUST).with(dispute.get());
         }
         Optional<String> contradiction = contradiction(own.outcome().codes(), go.codes());
         if (contradiction.isEmpty()) {

@@ -2,8 +2,10 @@ package dev.grapevine.ledger.commit;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERDICT_DIFFERENCES;
 
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.ledger.BlockValidator;
+import dev.grapevine.ledger.DisputedException;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.ValidationRun;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
@@ -36,6 +38,8 @@ import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,6 +75,7 @@ final class Validation {
     private final Conditions conditions;
     private final ValidationSettings settings;
     private final @Nullable PrivateTables privateTables;
+    private final RuleHistory history;
     private final ChannelStores stores;
     private final RocksStateStore state;
     private final ChannelIndexes indexes;
@@ -94,6 +99,7 @@ final class Validation {
             BlockStore chain,
             ServedBlocks served,
             ValidationSettings settings,
+            RuleHistory history,
             Meters meters,
             Supplier<Instant> clock,
             Consumer<List<ValidatedBlock>> listener) {
@@ -104,6 +110,7 @@ final class Validation {
         this.archived = served.streamReader(BlockMemory.LEDGER);
         this.conditions = chain.conditions();
         this.settings = settings;
+        this.history = history;
         this.stores = ChannelStores.open(channel, chain, settings, meters, clock);
         this.state = stores.state();
         this.privateTables = stores.privateTables();
@@ -142,7 +149,7 @@ final class Validation {
     }
 
     private BlockValidator begin() {
-        return stores.validator(channel, settings);
+        return stores.validator(channel, settings, history);
     }
 
     ChannelIndexes indexes() {
@@ -195,17 +202,29 @@ final class Validation {
      * Has everything computed anew when there is nothing else to write. From any thread.
      *
      * @param from number of the first block whose verdict is not taken over
+     * @param appliesRelease whether the blocks from there on get the rules that are named now, instead of those that they had
      */
-    void restart(long from) {
+    void restart(long from, boolean appliesRelease) {
         Runnable sync = chain.laterSync();
         // The lock keeps a pruning from starting between the check and the order.
         state.exclusively(() -> {
             conditions.require(Operation.REBUILD);
+            if (appliesRelease) {
+                applyRelease(from);
+            }
             // The order must survive a stop that comes before the commit thread has time for it.
             chain.write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED, Keys.number(from)));
             rebuildFrom = from;
         });
         sync.run();
+    }
+
+    private void applyRelease(long from) {
+        try {
+            history.apply(settings.releases().named(channel), Math.min(from, chain.height()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the rules of channel " + channel + " cannot be stored", e);
+        }
     }
 
     /** The pruning of the channel, with the arguments of {@link Pruner}. */
@@ -252,6 +271,11 @@ final class Validation {
             return block;
         } catch (LedgerException | BlockPendingException | ArchiveUnavailableException e) {
             throw e;
+        } catch (DisputedException e) {
+            stop(
+                    e.getMessage() + ". Set " + LedgerKeys.FABRIC_RELEASE
+                            + " to the release that the channel's Go peers run," + " and restart the peer",
+                    null);
         } catch (UndecidableException e) {
             stop(String.valueOf(e.getMessage()), null);
         } catch (RuntimeException e) {

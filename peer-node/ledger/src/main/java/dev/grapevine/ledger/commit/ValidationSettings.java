@@ -1,11 +1,14 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.crypto.release.FabricReleases;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.HistoryMode;
+import dev.grapevine.proto.ChannelId;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param trustValidationCodes whether a replaced Go peer's validation codes are used for all of its blocks, and not
  *     only for those that this peer cannot validate
  * @param history whether the key history is written and served
+ * @param releases those that the channels' Go peers run
  */
 public record ValidationSettings(
         StateDatabase database,
@@ -28,7 +32,8 @@ public record ValidationSettings(
         @Nullable PrivateDataSettings privateData,
         QuerySettings queries,
         boolean trustValidationCodes,
-        HistoryMode history) {
+        HistoryMode history,
+        FabricReleases releases) {
     /** For a ledger that validates a replaced Go peer's blocks again. */
     public ValidationSettings(
             StateDatabase database,
@@ -36,7 +41,7 @@ public record ValidationSettings(
             Executor workers,
             @Nullable PrivateDataSettings privateData,
             QuerySettings queries) {
-        this(database, provider, workers, privateData, queries, false, HistoryMode.ENABLED);
+        this(database, provider, workers, privateData, queries, false, HistoryMode.ENABLED, FabricReleases.NONE);
     }
 
     /** With Fabric's defaults for queries. */
@@ -62,10 +67,22 @@ public record ValidationSettings(
                 privateData == null ? null : privateData.with(copies),
                 queries,
                 trustValidationCodes,
-                history);
+                history,
+                releases);
     }
 
     public ValidationSettings withHistory(HistoryMode mode) {
-        return new ValidationSettings(database, provider, workers, privateData, queries, trustValidationCodes, mode);
+        return new ValidationSettings(
+                database, provider, workers, privateData, queries, trustValidationCodes, mode, releases);
+    }
+
+    public ValidationSettings with(FabricReleases named) {
+        return new ValidationSettings(
+                database, provider, workers, privateData, queries, trustValidationCodes, history, named);
+    }
+
+    /** The rules of a channel's reads, indexes and snapshots. Those of a block's validation are in its {@link RuleHistory}. */
+    public FabricRules rules(ChannelId channel) {
+        return releases.rules(channel);
     }
 }

@@ -47,7 +47,7 @@ public enum Condition {
             "has forked",
             new Service(IF_ACCEPTED, IF_ACCEPTED, IF_ACCEPTED, IF_ACCEPTED, IF_ACCEPTED),
             new Upkeep(NO, YES, NO, KEEPS_OLDER, YES),
-            "Report the difference as a bug, and run 'grapevine ledger rebuild'. If the fork remains, run 'peer node unjoin'"
+            "Unless the message names ledger.fabricRelease, report the difference as a bug, and run 'grapevine ledger rebuild'. If the fork remains, run 'peer node unjoin'"
                     + " and join from another organisation's snapshot. If the other peers are wrong, list the channel in"
                     + " ledger.acceptFork."),
     VALIDATING(
@@ -59,7 +59,7 @@ public enum Condition {
             "is not validated",
             new Service(NO, NO, NO, IF_VALIDATED, NO),
             new Upkeep(NO, YES, NO, YES, YES),
-            "Fix the reported cause and run 'grapevine ledger rebuild'. If this peer only has to replicate the channel, list it"
+            "Fix the reported cause, and restart the peer or run 'grapevine ledger rebuild'. If this peer only has to replicate the channel, list it"
                     + " in peer.readiness.ignoreChannels."),
     /** The state is right for the remaining blocks, and a rollback is the only way to a snapshot of an earlier block. */
     ROLLED_BACK(

@@ -15,6 +15,7 @@ import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.OfflineValidation;
+import dev.grapevine.ledger.commit.RuleHistory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
@@ -247,7 +248,8 @@ public record LedgerRepair(
     private RepairOutcome validate(
             BlockStore store, Salvage salvage, long formerHeight, long fetched, Progress progress) throws IOException {
         keepDecisions(store, salvage.rows());
-        try (OfflineValidation validation = new OfflineValidation(channel, store, settings, archive)) {
+        try (OfflineValidation validation =
+                new OfflineValidation(channel, store, settings, RuleHistory.of(database), archive)) {
             PrivateSalvage privateData = new PrivateSalvage(validation.privateTables(), salvage.rows());
             privateData.keepLaterPurges();
             CurrentState state = validation.run(progress);

@@ -26,6 +26,8 @@ public enum LedgerFile {
     REPAIRED("repaired"),
     /** The other peers whose validation results differ. */
     DISAGREEMENTS("disagreements"),
+    /** The heights from which the rules of each release of Fabric apply. */
+    RULES("fabric-rules"),
     /** See {@link PreResetHeight}. */
     PRE_RESET_HEIGHT("__preResetHeight"),
     /** The height up to which a replaced Go peer's blocks are ignored after a rollback. */

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.blockstore.DisputedBlocks;
 import dev.grapevine.ledger.blockstore.ReasonRows;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.blockstore.ValidationResult;
@@ -64,6 +65,9 @@ final class StateBatch {
                 open.of(Table.VERDICTS),
                 Keys.number(number),
                 new ValidationResult(block.codes(), block.commitHash(), block.trusted()).toBytes());
+        if (block.dispute().isPresent()) {
+            DisputedBlocks.add(open, batch, number);
+        }
         if (block.trusted()) {
             TrustedBlocks.add(open, batch, number);
         }

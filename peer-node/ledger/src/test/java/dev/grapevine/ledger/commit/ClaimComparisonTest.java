@@ -50,7 +50,8 @@ class ClaimComparisonTest {
                 List.of(),
                 Map.of(),
                 new TreeMap<>(),
-                false);
+                false,
+                Optional.empty());
     }
 
     @Test

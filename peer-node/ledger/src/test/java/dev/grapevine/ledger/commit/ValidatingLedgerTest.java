@@ -169,15 +169,26 @@ class ValidatingLedgerTest {
                     () -> {},
                     block -> Optional.empty());
             Validation withoutCommitter = new Validation(
-                    RecordedChain.CHANNEL, store, served, SETTINGS, Meters.NONE, Instant::now, blocks -> {});
-            withoutCommitter.restart(0);
+                    RecordedChain.CHANNEL,
+                    store,
+                    served,
+                    SETTINGS,
+                    RuleHistory.of(store.directory()),
+                    Meters.NONE,
+                    Instant::now,
+                    blocks -> {});
+            withoutCommitter.restart(0, false);
             withoutCommitter.close();
         }
 
         for (boolean isDue : List.of(true, false)) {
             try (BlockStore store = BlockStore.open(RecordedChain.CHANNEL, directory.database(RecordedChain.CHANNEL));
-                    OfflineValidation next =
-                            new OfflineValidation(RecordedChain.CHANNEL, store, SETTINGS, Optional.empty())) {
+                    OfflineValidation next = new OfflineValidation(
+                            RecordedChain.CHANNEL,
+                            store,
+                            SETTINGS,
+                            RuleHistory.of(store.directory()),
+                            Optional.empty())) {
                 List<String> steps = new ArrayList<>();
                 next.run(steps::add);
                 assertThat(steps).hasSize(isDue ? 5 : 0);
@@ -202,9 +213,16 @@ class ValidatingLedgerTest {
                         () -> {},
                         block -> Optional.empty());
                 Validation withoutCommitter = new Validation(
-                        RecordedChain.CHANNEL, store, served, SETTINGS, Meters.NONE, Instant::now, blocks -> {});
+                        RecordedChain.CHANNEL,
+                        store,
+                        served,
+                        SETTINGS,
+                        RuleHistory.of(store.directory()),
+                        Meters.NONE,
+                        Instant::now,
+                        blocks -> {});
                 if (!isRestarted) {
-                    withoutCommitter.restart(4);
+                    withoutCommitter.restart(4, false);
                 }
                 assertThat(withoutCommitter.judgedHeight()).isEqualTo(4);
                 withoutCommitter.catchUp();

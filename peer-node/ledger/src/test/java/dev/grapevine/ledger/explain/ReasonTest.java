@@ -27,6 +27,7 @@ import dev.grapevine.proto.Hex;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadata;
@@ -228,7 +229,8 @@ class ReasonTest {
                 List.of(),
                 Map.of(),
                 new TreeMap<>(Map.of(2, reason)),
-                false);
+                false,
+                Optional.empty());
     }
 
     /** Here and in the next test, a null stands for a bug in the code that words a reason. */

@@ -7,6 +7,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.BlockValidator.Decision;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.DisputedException;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.blockstore.GoResults;
 import dev.grapevine.ledger.blockstore.ValidationResult;
@@ -15,12 +16,14 @@ import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.store.Dispute;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.shadow.Tally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,9 @@ import org.slf4j.LoggerFactory;
 final class BlockComparison {
     private static final Logger LOG = LoggerFactory.getLogger(BlockComparison.class);
     private static final int MAX_REASONS_TO_TRUST = 20;
+
+    /** The tally is written with each block, so it must stay small. */
+    private static final int MAX_DISPUTES = 50;
 
     private final BlockValidator validator;
     private final GoResults results;
@@ -100,6 +106,9 @@ final class BlockComparison {
         Decision own;
         try {
             own = validator.validate(examined);
+        } catch (DisputedException e) {
+            list(e.dispute(), go);
+            return trust(block, go, Dispute.REASON_TO_TRUST).with(e.dispute());
         } catch (UndecidableException e) {
             if (TransactionHeader.isConfiguration(block)) {
                 found.add("Grapevine refuses a configuration that the Go peer has applied: " + e.getMessage());
@@ -107,9 +116,14 @@ final class BlockComparison {
             return trust(block, go, String.valueOf(e.getMessage()));
         }
         ValidatedBlock outcome = own.outcome();
+        outcome.dispute().ifPresent(dispute -> list(dispute, go));
         if (outcome.codes().equals(go.codes())) {
             countCompared(block);
             return own;
+        }
+        Optional<Dispute> explanation = outcome.dispute().filter(dispute -> dispute.someReleaseGives(go.codes()));
+        if (explanation.isPresent()) {
+            return trust(block, go, Dispute.REASON_TO_TRUST).with(explanation.get());
         }
         List<String> different = differentCodes(outcome, go);
         if (different.isEmpty()) {
@@ -122,6 +136,19 @@ final class BlockComparison {
         Decision followed = validator.apply(block, go.codes(), true);
         countCompared(block);
         return followed;
+    }
+
+    private void list(Dispute dispute, ValidationResult go) {
+        tally.setDisputedBlocks(tally.getDisputedBlocks() + 1);
+        for (Dispute.Difference difference : dispute.differences()) {
+            if (tally.getDisputesCount() < MAX_DISPUTES) {
+                OptionalInt index = difference.transaction();
+                tally.addDisputes(difference.text()
+                        + (index.isPresent()
+                                ? ". The Go peer has stored " + code(go.codes().byteAt(index.getAsInt()))
+                                : ""));
+            }
+        }
     }
 
     private static List<String> differentCodes(ValidatedBlock own, ValidationResult go) {

@@ -9,6 +9,7 @@ import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.GoResults;
 import dev.grapevine.ledger.commit.ChannelStores;
+import dev.grapevine.ledger.commit.RuleHistory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.pvtstore.CurrentState;
@@ -47,7 +48,8 @@ public final class ShadowLedger implements AutoCloseable {
     private ChainInfo added;
     private ChainInfo decided;
 
-    private ShadowLedger(ChannelId channel, BlockStore store, ValidationSettings settings, Differences differences) {
+    private ShadowLedger(ChannelId channel, BlockStore store, ValidationSettings settings, Differences differences)
+            throws IOException {
         this.store = store;
         this.chain = new Chain(store);
         this.added = chain.info();
@@ -57,7 +59,8 @@ public final class ShadowLedger implements AutoCloseable {
         stores.state()
                 .register(write -> write.batch()
                         .put(write.open().of(Table.NOTES), TALLY, tally.build().toByteArray()));
-        this.validator = stores.validator(channel, settings);
+        this.validator = stores.validator(
+                channel, settings, RuleHistory.resume(store, settings.releases().named(channel)));
         this.run = new ValidationRun(validator, settings.workers());
         this.comparison = new BlockComparison(validator, new GoResults(store), settings.database(), differences, tally);
         if (stores.state().savepoint().height() == 0) {
@@ -67,11 +70,11 @@ public final class ShadowLedger implements AutoCloseable {
 
     /** Opens a ledger that has at least a genesis block or a snapshot. */
     public static ShadowLedger open(
-            ChannelId channel, Path database, ValidationSettings settings, Differences differences) {
+            ChannelId channel, Path database, ValidationSettings settings, Differences differences) throws IOException {
         BlockStore store = BlockStore.open(channel, database);
         try {
             return new ShadowLedger(channel, store, settings, differences);
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             store.close();
             throw e;
         }

@@ -5,6 +5,7 @@ import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.base.settings.PrivateDataKeys;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -272,14 +273,15 @@ public final class Shadow implements AutoCloseable {
     private ShadowLedger openLedger(ChannelId channel, GoPeerBlocks blocks, ShadowSnapshots.Limits limits)
             throws IOException {
         ValidationSettings validation = new ValidationSettings(
-                StateDatabase.valueOf(earlier.getStateDatabase()),
-                provider,
-                workers,
-                earlier.getMspId().isEmpty()
-                        ? null
-                        : new PrivateDataSettings(
-                                new MspId(earlier.getMspId()),
-                                PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION.defaultValue()));
+                        StateDatabase.valueOf(earlier.getStateDatabase()),
+                        provider,
+                        workers,
+                        earlier.getMspId().isEmpty()
+                                ? null
+                                : new PrivateDataSettings(
+                                        new MspId(earlier.getMspId()),
+                                        PrivateDataKeys.TRANSIENTSTORE_MAX_BLOCK_RETENTION.defaultValue()))
+                .with(settings.releases());
         if (!ledgers.contains(channel)) {
             create(channel, blocks, validation, limits);
         }
@@ -294,7 +296,8 @@ public final class Shadow implements AutoCloseable {
         try {
             if (!snapshots.createLedger(channel, ledgers, validation, limits)) {
                 Block genesis = genesis(blocks);
-                Verdict<ChannelConfig> config = ChannelConfig.ofBlock(genesis, provider);
+                Verdict<ChannelConfig> config = AnyRelease.read(
+                        validation.rules(channel), rules -> ChannelConfig.ofBlock(genesis, provider, rules));
                 if (!config.isAccepted()) {
                     throw new BrokenChainException("Grapevine does not support the configuration in the genesis block: "
                             + config.rejection().detail());

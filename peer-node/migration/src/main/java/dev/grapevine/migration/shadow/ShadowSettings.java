@@ -1,5 +1,6 @@
 package dev.grapevine.migration.shadow;
 
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.MspId;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param bytesPerSecond the limit on reading blocks; 0 for none
  * @param reservedBytes the shadow stops before less disk space than this is free, because the Go peer may share the disk; empty for the default
  * @param once whether the shadow stops at the heights that the Go peer has at the start
+ * @param releases those that the Go peers run. Without one, the Go peer's codes decide a disputed block
  */
 public record ShadowSettings(
         Optional<StateDatabase> database,
@@ -22,4 +24,5 @@ public record ShadowSettings(
         List<Path> snapshots,
         long bytesPerSecond,
         Optional<Long> reservedBytes,
-        boolean once) {}
+        boolean once,
+        FabricReleases releases) {}

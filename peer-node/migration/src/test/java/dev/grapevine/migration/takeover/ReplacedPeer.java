@@ -1,6 +1,7 @@
 package dev.grapevine.migration.takeover;
 
 import dev.grapevine.base.time.EventLoop;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.chain.TestChain;
@@ -49,7 +50,8 @@ final class ReplacedPeer implements AutoCloseable {
                 new PrivateDataSettings(new MspId("Org1MSP"), 1000),
                 QuerySettings.defaults(),
                 trusting,
-                HistoryMode.ENABLED);
+                HistoryMode.ENABLED,
+                FabricReleases.NONE);
     }
 
     /** Starts or restarts the peer, and waits until it has validated all that it can. */

@@ -6,6 +6,7 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_ORGANISATION_DIFF
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_PEER_VERDICT_DIFFERENCES;
 
 import dev.grapevine.base.BoundedMap;
+import dev.grapevine.base.settings.LedgerKeys;
 import dev.grapevine.base.time.PeriodicTasks;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.proto.Meters;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * schedule, so a slow or silent peer delays no other organisation.
  *
  * <p>After a start, takeover or join, the first comparison is within seconds, and the next ones follow after 10 s, 30
- * s, 90 s and 270 s. A new difference starts a comparison with all organisations at once. If a peer differs, lags or
+ * s, 90 s and 270 s. A new difference starts a comparison with all organisations at once, and so does a block on which Fabric's releases disagree. If a peer differs, lags or
  * does not respond within 20 s, its organisation is compared again after at most a minute. While either peer is
  * catching up, a comparison waits for up to a minute.
  */
@@ -66,6 +67,7 @@ public final class AgreementWatch {
     private long turns;
     private long ticks;
     private long lastHeight;
+    private long lastDisputed = -1;
     private int reviewing;
     private boolean forked;
 
@@ -106,6 +108,7 @@ public final class AgreementWatch {
             ownResultsChanged();
         }
         lastHeight = results.height();
+        followReleaseDisputes();
         reviewDisputedBlocks();
         startComparisons();
         file.save(disagreements.stored(), ports.workers());
@@ -113,6 +116,26 @@ public final class AgreementWatch {
             // A growing or falling height decides whether they count.
             publish();
         }
+    }
+
+    /** A peer that follows another release of Fabric than its channel has forked at such a block. */
+    private void followReleaseDisputes() {
+        Long newest = ports.ledger().disputedBlocks().lower(results.height());
+        if (newest != null && newest != lastDisputed) {
+            lastDisputed = newest;
+            organisations.values().forEach(organisation -> organisation.hurry(now()));
+        }
+    }
+
+    /** Returns the sentences that name the key, if a disagreement may have begun at a block on which Fabric's releases disagree. */
+    private String releaseRemedy(Disagreement entry) {
+        Long block = ports.ledger().disputedBlocks().floor(entry.block());
+        return block == null || (entry.first() && block != entry.block())
+                ? ""
+                : ". Fabric's releases disagree on block " + block + ". If the Go peers run another release than "
+                        + LedgerKeys.FABRIC_RELEASE
+                        + " names, correct that key, restart this peer, and run 'grapevine ledger rebuild -c "
+                        + ports.channel() + " --from " + block + " --apply-release'";
     }
 
     private void followConfiguration() {
@@ -270,7 +293,7 @@ public final class AgreementWatch {
     /** Says which other organisations agree with each other and not with this peer; empty unless they are at least two, and outnumber its side. */
     public Optional<String> fork() {
         return counting(disagreements.all())
-                .flatMap(entry -> disagreements.fork(entry).stream())
+                .flatMap(entry -> disagreements.fork(entry).map(fork -> fork + releaseRemedy(entry)).stream())
                 .findFirst();
     }
 
@@ -284,7 +307,12 @@ public final class AgreementWatch {
     }
 
     private OrganisationAgreement reportOf(OrganisationRecord organisation) {
-        return organisation.report(firstDisagreement(organisation));
+        Optional<Disagreement> first = firstDisagreement(organisation);
+        OrganisationAgreement report = organisation.report(first);
+        return first.map(entry -> report.toBuilder()
+                        .setDescription(report.getDescription() + releaseRemedy(entry))
+                        .build())
+                .orElse(report);
     }
 
     private Optional<Disagreement> firstDisagreement(OrganisationRecord organisation) {

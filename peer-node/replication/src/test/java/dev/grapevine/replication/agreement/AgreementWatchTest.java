@@ -33,6 +33,36 @@ class AgreementWatchTest {
         channel.runSeconds(60);
     }
 
+    private void forkAtTheNextBlock() {
+        runFirstMinute();
+        channel.runSeconds(HOUR);
+        own.invalidates(1000);
+        List.of(own, b, c).forEach(peer -> peer.height = 1001);
+    }
+
+    @Test
+    void comparesAtOnceAfterADisputedBlockAndNamesTheKey() {
+        forkAtTheNextBlock();
+        channel.disputed.add(1000L);
+
+        channel.runSeconds(5);
+
+        assertThat(channel.fork())
+                .startsWith(FORK + "from block 1000 on")
+                .contains("ledger.fabricRelease", "--from 1000 --apply-release");
+        assertThat(channel.with("B").getDescription()).contains("ledger.fabricRelease");
+    }
+
+    @Test
+    void aForkAtAnotherBlockDoesNotNameTheKey() {
+        channel.disputed.add(500L);
+        forkAtTheNextBlock();
+
+        channel.runSeconds(HOUR);
+
+        assertThat(channel.fork()).startsWith(FORK).doesNotContain("ledger.fabricRelease");
+    }
+
     @Test
     void comparesWithEveryOrganisationInTheFirstMinute() {
         channel.add("Own").height = 900;

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,7 @@ final class ModelledChannel {
     private final VirtualTime time = new VirtualTime(1);
     private final VirtualTime.Node node = time.newNode();
     private final Map<PkiId, Peer> peers = new LinkedHashMap<>();
+    final NavigableSet<Long> disputed = new TreeSet<>();
     boolean comparableHashes = true;
     long validatedHeight = Long.MAX_VALUE;
     /** The number of responses that were left to state transfer. */
@@ -219,6 +221,11 @@ final class ModelledChannel {
         @Override
         public boolean hasComparableCommitHashes() {
             return comparableHashes;
+        }
+
+        @Override
+        public NavigableSet<Long> disputedBlocks() {
+            return disputed;
         }
 
         @Override

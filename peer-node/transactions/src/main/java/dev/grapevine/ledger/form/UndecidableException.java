@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.form;
 
 /**
- * There is no validation code for what a block holds: a Go peer, too, stops processing the channel here. The message names the cause and the remedy.
+ * There is no validation code for what a block holds, so the channel stops here. The message names the cause and the remedy.
  */
-public final class UndecidableException extends RuntimeException {
+public class UndecidableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public UndecidableException(String message) {

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.update.Updates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -30,6 +31,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * @param kinds the number of its transactions of each kind
  * @param reasons why its transactions are invalid, by their indexes. Of codes that were taken over, only conflicts have one
  * @param trusted whether the codes were taken from a replaced Go peer
+ * @param dispute present if Fabric's releases disagree on the block
  */
 public record ValidatedBlock(
         Block block,
@@ -44,7 +46,26 @@ public record ValidatedBlock(
         List<HashedSet> privateSets,
         Map<Kind, Integer> kinds,
         SortedMap<Integer, Reason> reasons,
-        boolean trusted) {
+        boolean trusted,
+        Optional<Dispute> dispute) {
+    public ValidatedBlock with(Dispute found) {
+        return new ValidatedBlock(
+                block,
+                codes,
+                commitHash,
+                transactionIds,
+                updates,
+                expired,
+                expiries,
+                history,
+                collections,
+                privateSets,
+                kinds,
+                reasons,
+                trusted,
+                Optional.of(found));
+    }
+
     public long number() {
         return block.getHeader().getNumber();
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRelease;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.interop.lab.CouchDb;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.LoneGoPeer;
@@ -86,7 +88,8 @@ class RecordValidationTest {
                     .isEmpty();
         }
         for (JudgedChain result : results) {
-            assertThat(result.firstDifference(database, folder)).isEmpty();
+            assertThat(result.firstDifference(database, FabricReleases.of(FabricRelease.NEWEST), folder))
+                    .isEmpty();
         }
     }
 
