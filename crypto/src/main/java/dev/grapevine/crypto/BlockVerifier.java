@@ -128,7 +128,7 @@ public record BlockVerifier(ChannelConfig config, long configBlock) {
         if (block.getMetadata().getMetadataCount() == 0) {
             return fault("no-metadata", "block " + text(number) + " has no metadata");
         }
-        Optional<Rejection> malformed = TransactionScan.check(entries);
+        Optional<Rejection> malformed = TransactionScan.check(entries, config.rules());
         if (malformed.isPresent()) {
             return malformed;
         }

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.msp.CombinedPrincipals;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
@@ -16,6 +17,8 @@ import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.policy.SignatureSet;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.ChannelId;
@@ -28,6 +31,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.hyperledger.fabric.protos.common.Config;
@@ -44,17 +50,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("recorded")
 @Tag("full")
 class RecordedParityTest {
+    private static final String DEPENDS = " (depends on the release)";
+    private static final Set<String> REFUSALS = Set.of("MSP refused", "refused");
+
     private final Map<String, Verdict<Msp>> msps = new HashMap<>();
 
+    private final RecordedAnswers answers = new RecordedAnswers("parity");
+
+    RecordedParityTest() throws IOException {}
+
     private interface Judge {
-        String answer(JsonNode input) throws IOException;
+        String answer(JsonNode input, FabricRules rules) throws IOException;
     }
 
     @Test
     void pemIsDecodedAsByGo() throws IOException {
         compare(
                 cases("pem"),
-                input -> Pem.first(bytes(input.get("text")))
+                (input, _) -> Pem.first(bytes(input.get("text")))
                         .map(block -> "type=" + Hex.of(latin1(block.type())) + " content=" + Hex.of(block.content())
                                 + " rest=" + block.rest().size())
                         .orElse("none"));
@@ -63,7 +76,7 @@ class RecordedParityTest {
     @Test
     @Tag("slow")
     void identitiesAreJudgedAsByFabric() throws IOException {
-        compare(cases("identity"), input -> identity(input, SignatureProvider.bouncyCastle()));
+        compare(cases("identity"), (input, rules) -> identity(input, SignatureProvider.bouncyCastle(), rules));
     }
 
     static Stream<SignatureProvider> otherProviders() {
@@ -77,7 +90,7 @@ class RecordedParityTest {
                 cases("identity").stream()
                         .filter(input -> input.has("signatures"))
                         .toList(),
-                input -> identity(input, provider));
+                (input, rules) -> identity(input, provider, rules));
     }
 
     @Test
@@ -94,17 +107,27 @@ class RecordedParityTest {
         }
     }
 
-    private static void compare(List<JsonNode> cases, Judge judge) {
+    /** Compares the answers under the rules of each release. An answer may end in a mark, and must if the releases disagree. */
+    private void compare(List<JsonNode> cases, Judge judge) {
         List<String> differences = new ArrayList<>();
         for (JsonNode input : cases) {
-            String ours;
-            try {
-                ours = judge.answer(input);
-            } catch (IOException | RuntimeException | StackOverflowError e) {
-                ours = e.toString();
+            Set<String> all = new TreeSet<>();
+            for (FabricRules rules : FabricRules.values()) {
+                String ours;
+                try {
+                    ours = judge.answer(input, rules);
+                } catch (IOException | RuntimeException | StackOverflowError e) {
+                    ours = e.toString();
+                }
+                all.add(ours);
+                Optional<String> expected = expected(input, rules);
+                if (expected.isPresent() && !ours.replace(DEPENDS, "").equals(expected.get())) {
+                    differences.add("\n" + input.get("name") + ": Fabric " + rules + " says " + expected.get()
+                            + ", we say " + ours);
+                }
             }
-            if (!ours.equals(expected(input))) {
-                differences.add("\n" + input.get("name") + ": Fabric says " + expected(input) + ", we say " + ours);
+            if (all.size() > 1 && !all.stream().allMatch(ours -> ours.endsWith(DEPENDS) || REFUSALS.contains(ours))) {
+                differences.add("\n" + input.get("name") + " depends on the release unnoticed: " + all);
             }
         }
         assertThat(cases).isNotEmpty();
@@ -113,23 +136,33 @@ class RecordedParityTest {
                 .isEmpty();
     }
 
-    /** Grapevine follows v3.1, unless only v2.5 accepts the configuration or the member. */
-    private static String expected(JsonNode input) {
-        String newer = input.get("v3.1.5").asText();
-        String older = input.path("v2.5.16").asText(newer);
-        return newer.equals("MSP refused") || older.contains("valid=1") ? older : newer;
+    /** Grapevine goes on where only one line of releases refuses the configuration, and it accepts a member with an RSA key as v2.5 does. */
+    private Optional<String> expected(JsonNode input, FabricRules rules) {
+        boolean isLater = rules.has(Change.GO_1_27_CERTIFICATES);
+        String newer = answers.of(input, isLater ? FabricRules.V3_1_6 : FabricRules.V3_1_5);
+        String older = answers.of(input, isLater ? FabricRules.V2_5_17 : FabricRules.V2_5_16);
+        boolean knowsVersion = !input.path("version").asText().equals("V3_0");
+        if (rules.has(Change.V3_LIBRARIES)) {
+            boolean onlyOlderAccepts =
+                    newer.equals("MSP refused") || (older.contains("valid=1") && !newer.contains("valid=1"));
+            return Optional.of(knowsVersion && onlyOlderAccepts ? older : newer);
+        }
+        return Optional.of(older)
+                .filter(answer -> knowsVersion && (!REFUSALS.contains(answer) || answer.equals(newer)));
     }
 
-    private String identity(JsonNode input, SignatureProvider provider) throws InvalidProtocolBufferException {
+    private String identity(JsonNode input, SignatureProvider provider, FabricRules rules)
+            throws InvalidProtocolBufferException {
         MspVersion version = MspVersion.valueOf(input.get("version").asText());
         Verdict<Msp> msp = msps.computeIfAbsent(
-                version + input.get("config").asText(),
+                rules.name() + version + input.get("config").asText(),
                 key -> Msp.of(
                         MSPConfig.newBuilder()
                                 .setConfig(bytes(input.get("config")))
                                 .build(),
                         version,
-                        provider));
+                        provider,
+                        rules));
         if (!msp.isAccepted()) {
             return "MSP refused";
         }
@@ -142,8 +175,12 @@ class RecordedParityTest {
         }
         ByteString text = GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), serialized)
                 .getIdBytes();
-        String form = "wellFormed=" + bit(Identity.wellFormed(text).isEmpty());
-        return read.isAccepted() ? form + describe(read.value(), input) : form + " refused";
+        String form = "wellFormed=" + bit(Identity.wellFormed(text, rules).isEmpty());
+        boolean depends = msp.value().dependsOnRelease() || msp.value().dependsOnRelease(text);
+        for (JsonNode principal : input.path("principals")) {
+            depends |= CombinedPrincipals.dependsOnRelease(MSPPrincipal.parseFrom(bytes(principal)));
+        }
+        return form + (read.isAccepted() ? describe(read.value(), input) : " refused") + (depends ? DEPENDS : "");
     }
 
     private static String describe(Identity identity, JsonNode input) throws InvalidProtocolBufferException {
@@ -168,9 +205,12 @@ class RecordedParityTest {
         return answer.toString();
     }
 
-    private static String channel(JsonNode input) throws InvalidProtocolBufferException {
+    private static String channel(JsonNode input, FabricRules rules) throws InvalidProtocolBufferException {
         Verdict<ChannelConfig> config = ChannelConfig.of(
-                new ChannelId("lab"), Config.parseFrom(bytes(input.get("config"))), SignatureProvider.bouncyCastle());
+                new ChannelId("lab"),
+                Config.parseFrom(bytes(input.get("config"))),
+                SignatureProvider.bouncyCastle(),
+                rules);
         if (!config.isAccepted()) {
             return "refused";
         }
@@ -191,7 +231,9 @@ class RecordedParityTest {
             ConfigEnvelope next = ConfigEnvelope.parseFrom(bytes(input.get("next")));
             answer.append(" next=").append(bit(config.value().next(next).isAccepted()));
         }
-        return answer.toString();
+        boolean depends = config.value().dependsOnRelease()
+                || signed.stream().anyMatch(config.value().msps()::dependOnRelease);
+        return answer + (depends ? DEPENDS : "");
     }
 
     private static String bit(boolean yes) {

@@ -3,6 +3,7 @@ package dev.grapevine.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.hyperledger.fabric.protos.common.Payload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TransactionScanTest {
     private static final String CANONICAL = "0a0101120102";
@@ -118,10 +120,31 @@ class TransactionScanTest {
         ByteString signed = Hex.parse(CANONICAL);
 
         assertThat(TransactionScan.check(List.of(unsigned))).isEmpty();
-        assertThat(TransactionScan.check(List.of(transaction(4)))).isEmpty();
+        assertThat(TransactionScan.check(List.of(transaction(4)), FabricRules.V2_5_17))
+                .isEmpty();
+        assertThat(TransactionScan.check(List.of(transaction(4)), FabricRules.V3_1_6))
+                .isPresent();
         assertThat(TransactionScan.check(List.of(unsigned, signed))).isPresent();
         assertThat(TransactionScan.check(List.of(transaction(HeaderType.ENDORSER_TRANSACTION_VALUE))))
                 .isPresent();
+    }
+
+    /** Whoever relays such a block can move the boundary between its two envelopes, and keep its hash and signatures. */
+    @ParameterizedTest
+    @EnumSource
+    void aConfigurationThatHidesATransactionIsRefusedByLaterReleasesUnlessItIsStored(FabricRules rules) {
+        ByteString ordinary = Hex.parse(CANONICAL);
+        ByteString configuration = transaction(HeaderType.CONFIG_VALUE).concat(Hex.parse("120102"));
+        boolean isLater = rules == FabricRules.V2_5_17 || rules == FabricRules.V3_1_6;
+
+        for (List<ByteString> form :
+                List.of(List.of(ordinary.concat(configuration)), List.of(ordinary, configuration))) {
+            assertThat(TransactionScan.check(form, rules).isPresent()).isEqualTo(isLater);
+            assertThat(TransactionScan.checkConfiguration(form, rules).isPresent())
+                    .isEqualTo(isLater);
+            assertThat(TransactionScan.checkStored(form)).isEmpty();
+        }
+        assertThat(TransactionScan.check(List.of(configuration), rules)).isEmpty();
     }
 
     private static ByteString transaction(int type) {

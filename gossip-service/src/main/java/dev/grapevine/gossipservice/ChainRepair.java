@@ -62,7 +62,7 @@ record ChainRepair(FileLedger ledger, Block genesis, SignatureProvider provider)
         }
         ChannelConfig config = ChannelConfig.ofBlock(block(LastConfigIndex.of(previous)), provider)
                 .value();
-        Optional<Rejection> fault = TransactionScan.check(copy.getData().getDataList())
+        Optional<Rejection> fault = TransactionScan.checkStored(copy.getData().getDataList())
                 .or(() -> BlockVerifier.checkSignatures(config, copy));
         if (fault.isEmpty()) {
             ledger.repair(UnvalidatedBlock.of(copy));

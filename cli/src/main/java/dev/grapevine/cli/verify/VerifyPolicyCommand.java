@@ -12,6 +12,7 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
@@ -111,7 +112,7 @@ final class VerifyPolicyCommand implements Callable<Integer> {
 
     private Verdict<? extends Policy> policy(ChannelConfig channel) {
         if (which.policy != null) {
-            return SignaturePolicy.parse(Input.read(which.policy));
+            return SignaturePolicy.parse(Input.read(which.policy)).then(policy -> policy.under(FabricRules.NEWEST));
         }
         Named named = which.named;
         if (named == null) {

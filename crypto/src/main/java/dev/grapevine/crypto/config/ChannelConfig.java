@@ -112,6 +112,11 @@ public record ChannelConfig(
         return other == rules ? Verdict.accepted(this) : of(channel, message, provider, other);
     }
 
+    /** Whether two releases of Fabric may read a CA, an administrator, an Idemix issuer or a policy of this configuration differently. */
+    public boolean dependsOnRelease() {
+        return msps.dependOnRelease() || policies.dependsOnRelease();
+    }
+
     /** Refuses a configuration with an {@linkplain Msps#unusable unusable MSP}, as Go does. That is right unless a ledger has stored it already. */
     public Verdict<ChannelConfig> usable() {
         return msps.unusable().<Verdict<ChannelConfig>>map(Verdict::rejected).orElseGet(() -> Verdict.accepted(this));

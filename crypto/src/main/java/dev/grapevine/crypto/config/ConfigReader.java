@@ -67,7 +67,7 @@ record ConfigReader(SignatureProvider provider, FabricRules rules) {
                 ApplicationReader.read(application, msps),
                 orderer == null ? Optional.empty() : Optional.of(OrdererReader.read(orderer, msps, capabilities)),
                 msps,
-                PolicyTree.of(ROOT, root).demand(),
+                PolicyTree.of(ROOT, root, rules).demand(),
                 provider,
                 rules);
     }

@@ -11,7 +11,7 @@ import org.apache.milagro.amcl.FP256BN.PAIR;
 import org.apache.milagro.amcl.FP256BN.ROM;
 
 /**
- * A point of the group G1. Go hashes a computed point at infinity with whatever Y the projective formulas have left, and a signer can choose such a
+ * A point of the group G1. Older releases hash a computed point at infinity with whatever Y the projective formulas have left, and a signer can choose such a
  * point. Callers must therefore use the same operations in the same order as Go, even where others would be faster.
  */
 final class Point {
@@ -23,6 +23,9 @@ final class Point {
     /** The first byte of a written point. */
     static final ByteString UNCOMPRESSED = ByteString.fromHex("04");
 
+    private static final ByteString INFINITY =
+            UNCOMPRESSED.concat(Scalars.padded(BigInteger.ZERO)).concat(Scalars.padded(BigInteger.ONE));
+
     private final ECP point;
 
     private Point(ECP point) {
@@ -31,6 +34,15 @@ final class Point {
 
     static Point read(Fields message) throws RefusedException {
         return of(coordinates(message, 2));
+    }
+
+    /** Whether a point's message has the reduced coordinates of a finite point. */
+    static boolean isCanonical(Fields message) throws RefusedException {
+        return read(message).hasCanonically(coordinates(message, 2));
+    }
+
+    boolean hasCanonically(ByteString coordinates) {
+        return !isInfinity() && write().substring(1).equals(coordinates);
     }
 
     /** Joins the first fields of a point's message. */
@@ -85,6 +97,11 @@ final class Point {
         ECP affine = toMilagro();
         affine.affine();
         return UNCOMPRESSED.concat(write(affine.getX())).concat(write(affine.getY()));
+    }
+
+    /** Returns the bytes that proofs hash. Strict releases write the point at infinity in one form, however it was computed. */
+    ByteString write(boolean isStrict) {
+        return isStrict && isInfinity() ? INFINITY : write();
     }
 
     /** Writes a coordinate. Milagro's Java code may return the modulus where its Go code returns 0. */

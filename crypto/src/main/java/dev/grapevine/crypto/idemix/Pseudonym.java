@@ -2,10 +2,14 @@ package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
 import java.math.BigInteger;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The public key of an Idemix identity. Anyone can make one; only a {@link CredentialProof} shows membership. */
 public final class Pseudonym {
@@ -20,19 +24,27 @@ public final class Pseudonym {
 
     private final Point point;
     private final ByteString written;
+    private final boolean isShort;
+    private final boolean isCanonical;
 
-    private Pseudonym(Point point) {
-        this.point = point;
+    private Pseudonym(ByteString whole, ByteString x, ByteString y) {
+        this.point = Point.of(whole);
         this.written = point.write();
+        this.isShort = x.size() + y.size() < whole.size();
+        this.isCanonical = x.size() == y.size() && point.hasCanonically(whole);
     }
 
-    /** Reads a pseudonym. Go joins the two fields and halves the result, and v3.1 puts the byte 4 before a result that is one byte short. */
+    /** Reads a pseudonym if any release does. Go joins the two fields and halves the result, and may put the byte 4 before one that is a byte short. */
     public static Pseudonym read(ByteString x, ByteString y) throws RefusedException {
         ByteString joined = x.concat(y);
         ByteString whole = joined.size() == 2 * Scalars.BYTES ? joined : Point.UNCOMPRESSED.concat(joined);
         WireMessage.require(
                 !x.isEmpty() && !y.isEmpty() && whole.size() == 2 * Scalars.BYTES, "the pseudonym is malformed");
-        return new Pseudonym(Point.of(whole));
+        return new Pseudonym(whole, x, y);
+    }
+
+    public boolean isReadableBy(FabricRules release) {
+        return release.has(Change.STRICT_IDEMIX) ? isCanonical : !isShort || release.has(Change.V3_LIBRARIES);
     }
 
     /** Returns the two coordinates as Go writes them. */
@@ -41,14 +53,14 @@ public final class Pseudonym {
     }
 
     /** Returns whether a serialised NymSignature is this pseudonym's signature of a message. */
-    public boolean hasSigned(IssuerKey issuer, ByteString signature, ByteString message) {
+    public Outcome hasSigned(IssuerKey issuer, ByteString signature, ByteString message) {
         return Verdict.of(() -> WireMessage.read(SIGNATURE, signature))
                 .accepted()
-                .filter(fields -> verifies(issuer, fields, message))
-                .isPresent();
+                .map(fields -> verifies(issuer, fields, message))
+                .orElse(Outcome.FAILURE);
     }
 
-    private boolean verifies(IssuerKey issuer, Fields signature, ByteString message) {
+    private Outcome verifies(IssuerKey issuer, Fields signature, ByteString message) {
         BigInteger challenge = Scalars.of(signature.bytes(PROOF_C));
         Point commitment = issuer.hSk
                 .timesPlus(
@@ -56,7 +68,12 @@ public final class Pseudonym {
                         issuer.hRand,
                         Scalars.of(signature.bytes(PROOF_S_R_NYM)))
                 .minus(point.times(challenge));
-        return challenge.equals(Scalars.challenge(
-                Scalars.of(signature.bytes(NONCE)), LABEL, commitment.write(), written, issuer.hash(), message));
+        BigInteger nonce = Scalars.of(signature.bytes(NONCE));
+        Predicate<Boolean> holds = isStrict -> challenge.equals(
+                Scalars.challenge(nonce, LABEL, commitment.write(isStrict), written, issuer.hash(), message));
+        return Outcome.of(holds, commitment)
+                .strictlyIf(IntStream.rangeClosed(PROOF_C, NONCE)
+                        .mapToObj(signature::bytes)
+                        .allMatch(Scalars::isCanonical));
     }
 }

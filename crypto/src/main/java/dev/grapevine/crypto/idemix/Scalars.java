@@ -26,6 +26,11 @@ final class Scalars {
         return new BigInteger(1, bytes);
     }
 
+    /** Whether these are 32 bytes for a number below the order, which is the only form that strict releases read. */
+    static boolean isCanonical(ByteString bytes) {
+        return bytes.size() == BYTES && of(bytes).compareTo(ORDER) < 0;
+    }
+
     static BigInteger hash(ByteString... parts) {
         return of(Sha256.of(parts)).mod(ORDER);
     }

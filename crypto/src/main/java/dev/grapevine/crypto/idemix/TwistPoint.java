@@ -5,15 +5,20 @@ import dev.grapevine.crypto.idemix.WireMessage.Shape;
 import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
+import java.util.stream.IntStream;
 import org.apache.milagro.amcl.FP256BN.ECP;
 import org.apache.milagro.amcl.FP256BN.ECP2;
 import org.apache.milagro.amcl.FP256BN.FP2;
 import org.apache.milagro.amcl.FP256BN.PAIR;
 
-/** A point of the curve that contains the group G2. Like Go, this class does not ask whether a point is in that group. */
+/** A point of the curve that contains the group G2. Only strict releases ask whether a point is in that group. */
 final class TwistPoint {
     static final Shape SHAPE = Shape.message(Shape.BYTES, Shape.BYTES, Shape.BYTES, Shape.BYTES);
     static final TwistPoint GENERATOR = new TwistPoint(ECP2.generator());
+
+    private static final ByteString INFINITY = ByteString.copyFrom(IntStream.of(0, 0, 1, 0)
+            .mapToObj(coordinate -> Scalars.padded(BigInteger.valueOf(coordinate)))
+            .toList());
 
     private final ECP2 point;
 
@@ -24,6 +29,18 @@ final class TwistPoint {
     /** Reads a point, which is the point at infinity if its coordinates are not on the curve. */
     static TwistPoint read(Fields message) throws RefusedException {
         return new TwistPoint(ECP2.fromBytes(Point.coordinates(message, 4).toByteArray()));
+    }
+
+    /** Whether a point's message has the reduced coordinates of a finite point of G2. This costs a multiplication. */
+    static boolean isCanonical(Fields message) throws RefusedException {
+        TwistPoint read = read(message);
+        return !read.isInfinity()
+                && read.write().equals(Point.coordinates(message, 4))
+                && read.times(Scalars.ORDER).isInfinity();
+    }
+
+    private boolean isInfinity() {
+        return toMilagro().is_infinity();
     }
 
     private ECP2 toMilagro() {
@@ -57,6 +74,11 @@ final class TwistPoint {
         ECP2 affine = toMilagro();
         affine.affine();
         return write(affine.getX()).concat(write(affine.getY()));
+    }
+
+    /** As {@link Point#write(boolean)}. */
+    ByteString write(boolean isStrict) {
+        return isStrict && isInfinity() ? INFINITY : write();
     }
 
     private static ByteString write(FP2 coordinate) {

@@ -3,6 +3,8 @@ package dev.grapevine.crypto.msp;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -10,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The IP ranges of one subtree of name constraints. Go sorts them and asks only the range that precedes an address. That differs from asking
- * all of them where a range's address has bits set outside its mask, so the same search is made here.
+ * The IP ranges of one subtree of name constraints. Go sorts them and asks only the range that precedes an address. Before Go 1.27, that differs
+ * from asking all of them where a range's address has bits set outside its mask, so the same search is made here.
  */
 final class AddressRanges {
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
@@ -26,6 +28,14 @@ final class AddressRanges {
             BigInteger difference = number(address).xor(number(other));
             return other.startsWith(IPV4_IN_IPV6) == (start > 0)
                     && difference.and(number(mask.substring(start))).signum() == 0;
+        }
+
+        Range masked() {
+            byte[] first = address.toByteArray();
+            for (int index = 0; index < first.length; index++) {
+                first[index] &= mask.byteAt(index);
+            }
+            return new Range(ByteString.copyFrom(first), mask);
         }
 
         boolean includes(Range other) {
@@ -50,8 +60,22 @@ final class AddressRanges {
         return ranges.isEmpty();
     }
 
-    boolean contains(ByteString address) {
+    /** Whether this is an IPv4 address in the form of IPv6. */
+    static boolean isMapped(ByteString address) {
+        return address.startsWith(IPV4_IN_IPV6);
+    }
+
+    boolean hasMappedAddress() {
+        return ranges.stream().anyMatch(range -> isMapped(range.address));
+    }
+
+    boolean hasHostBits() {
+        return ranges.stream().anyMatch(range -> !range.equals(range.masked()));
+    }
+
+    boolean contains(ByteString address, FabricRules release) {
         List<Range> sorted = ranges.stream()
+                .map(range -> release.has(Change.GO_1_27_CERTIFICATES) ? range.masked() : range)
                 .filter(range -> range.address.size() == address.size())
                 .sorted(Comparator.comparing(Range::address, ORDER).thenComparing(Range::mask, ORDER))
                 .toList();

@@ -45,6 +45,15 @@ public record AlternativeNames(
         return names;
     }
 
+    boolean hasMappedAddress() {
+        return addresses.stream().anyMatch(AddressRanges::isMapped);
+    }
+
+    /** Whether Go 1.27 may refuse an email address that earlier versions accept under name constraints. */
+    boolean hasAmbiguousEmail() {
+        return emails.stream().anyMatch(email -> email.indexOf('@') != email.lastIndexOf('@'));
+    }
+
     int count() {
         return dnsNames.size() + emails.size() + uriHosts.size() + addresses.size();
     }

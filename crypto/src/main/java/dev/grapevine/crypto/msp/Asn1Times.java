@@ -34,7 +34,7 @@ final class Asn1Times {
         read(in, true);
     }
 
-    private static Instant read(DerCursor in, boolean fractions) throws RefusedException {
+    static Instant read(DerCursor in, boolean fractions) throws RefusedException {
         boolean twoDigitYear = in.isAt(UTC);
         String text = in.content(twoDigitYear ? UTC : GENERALIZED).toStringUtf8();
         Matcher time = (twoDigitYear ? UTC_FORM : GENERALIZED_FORM).matcher(text);

@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.proto.RefusedException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,60 +21,65 @@ final class Authorities {
     private final ChainBuilder chains;
     private final List<RevocationList> revocations;
     private final IdentifierHash hash;
+    private final FabricRules release;
     private final Set<Certificate> internalNodes = new HashSet<>();
 
     private Authorities(
             List<Certificate> roots,
             List<Certificate> intermediates,
             List<RevocationList> revocations,
-            IdentifierHash hash) {
+            IdentifierHash hash,
+            FabricRules release) {
+        this.release = release;
         this.roots = roots;
         this.intermediates = intermediates;
-        this.chains = new ChainBuilder(roots, intermediates);
+        this.chains = new ChainBuilder(roots, intermediates, release);
         this.revocations = revocations;
         this.hash = hash;
     }
 
     /** Those of a configuration, each checked: it is an authority, has a key identifier, a chain, and is not revoked. */
-    static Authorities of(FabricMSPConfig config, IdentifierHash hash) throws RefusedException {
+    static Authorities of(FabricMSPConfig config, IdentifierHash hash, FabricRules release) throws RefusedException {
         if (config.getRootCertsCount() == 0) {
             throw new RefusedException("no-root", "expected at least one root CA certificate");
         }
-        List<Certificate> roots = parseWithKnownKeys(config.getRootCertsList());
-        List<Certificate> intermediates = parseWithKnownKeys(config.getIntermediateCertsList());
-        Authorities raw = new Authorities(roots, intermediates, List.of(), hash);
+        List<Certificate> roots = parseWithKnownKeys(config.getRootCertsList(), release);
+        List<Certificate> intermediates = parseWithKnownKeys(config.getIntermediateCertsList(), release);
+        Authorities raw = new Authorities(roots, intermediates, List.of(), hash, release);
         List<RevocationList> revocations = new ArrayList<>();
         List<Certificate> sanitisedRoots = raw.sanitised(roots);
         List<Certificate> sanitisedIntermediates = raw.sanitised(intermediates);
         for (ByteString list : config.getRevocationListList()) {
             revocations.add(RevocationList.of(list));
         }
-        Authorities authorities = new Authorities(sanitisedRoots, sanitisedIntermediates, revocations, hash);
+        Authorities authorities = new Authorities(sanitisedRoots, sanitisedIntermediates, revocations, hash, release);
         authorities.demandSound();
         return authorities;
     }
 
     /** The TLS authorities of the same organisation, whose revocation lists are {@code lists}. */
     static Authorities ofTls(FabricMSPConfig config, Authorities identities) throws RefusedException {
-        List<Certificate> roots = parse(config.getTlsRootCertsList());
-        List<Certificate> intermediates = parse(config.getTlsIntermediateCertsList());
-        Authorities tls = new Authorities(roots, intermediates, identities.revocations, identities.hash);
+        List<Certificate> roots = parse(config.getTlsRootCertsList(), identities.release);
+        List<Certificate> intermediates = parse(config.getTlsIntermediateCertsList(), identities.release);
+        Authorities tls =
+                new Authorities(roots, intermediates, identities.revocations, identities.hash, identities.release);
         for (Certificate authority : tls.all()) {
             tls.demandSound(authority);
         }
         return tls;
     }
 
-    private static List<Certificate> parse(List<ByteString> pems) throws RefusedException {
+    private static List<Certificate> parse(List<ByteString> pems, FabricRules release) throws RefusedException {
         List<Certificate> certificates = new ArrayList<>();
         for (ByteString pem : pems) {
-            certificates.add(Certificate.ofPem(pem));
+            certificates.add(Certificate.ofPem(pem).under(release));
         }
         return List.copyOf(certificates);
     }
 
-    private static List<Certificate> parseWithKnownKeys(List<ByteString> pems) throws RefusedException {
-        List<Certificate> certificates = parse(pems);
+    private static List<Certificate> parseWithKnownKeys(List<ByteString> pems, FabricRules release)
+            throws RefusedException {
+        List<Certificate> certificates = parse(pems, release);
         for (Certificate certificate : certificates) {
             certificate.demandKnownKey();
         }
@@ -174,6 +180,10 @@ final class Authorities {
         return chains.hasReadClock();
     }
 
+    FabricRules release() {
+        return release;
+    }
+
     List<Certificate> roots() {
         return roots;
     }
@@ -192,7 +202,7 @@ final class Authorities {
         }
         if (certificate.isCa() && certificate.isSelfSigned()) {
             Certificate sanitised = certificate.withLowS(certificate);
-            new ChainBuilder(List.of(sanitised), List.of()).onlyChain(sanitised);
+            new ChainBuilder(List.of(sanitised), List.of(), release).onlyChain(sanitised);
             return sanitised;
         }
         List<Certificate> chain = chains.onlyChain(certificate);
@@ -248,7 +258,7 @@ final class Authorities {
 
     /** The certifiers that a configuration means by naming one of the authorities. */
     ByteString certifiersNamedBy(ByteString pem) throws RefusedException {
-        Certificate named = Certificate.ofPem(pem);
+        Certificate named = Certificate.ofPem(pem).under(release);
         // The roots are sanitised already. Every node OU names one, and each further check would verify its signature.
         Certificate authority = roots.contains(named) ? named : sanitise(named);
         if (roots.contains(authority)) {

@@ -2,6 +2,7 @@ package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -31,15 +32,33 @@ final class Certificate {
         form = CertificateForm.of(der);
     }
 
+    /** Reads a certificate as the newest release of Fabric does. */
     static Certificate ofDer(ByteString der) throws RefusedException {
-        return new Certificate(der);
+        return ofDer(der, FabricRules.NEWEST);
     }
 
-    /** The certificate in the first PEM block, of whatever type that block says it is. */
+    static Certificate ofDer(ByteString der, FabricRules release) throws RefusedException {
+        return new Certificate(der).under(release);
+    }
+
+    /**
+     * The certificate in the first PEM block, of whatever type that block says it is. It suffices that one release of Fabric reads it, so an MSP
+     * also asks {@link #under}.
+     */
     static Certificate ofPem(ByteString pem) throws RefusedException {
-        return ofDer(Pem.first(pem)
+        return new Certificate(Pem.first(pem)
                 .orElseThrow(() -> new RefusedException("malformed-certificate", "there is no PEM block"))
                 .content());
+    }
+
+    /** Returns this certificate if the release reads it. */
+    Certificate under(FabricRules release) throws RefusedException {
+        form.demandReadable(release);
+        return this;
+    }
+
+    boolean dependsOnRelease() {
+        return form.dependsOnRelease();
     }
 
     ByteString der() {
@@ -91,6 +110,9 @@ final class Certificate {
     /** The key in Java's form, for finding its private key. */
     PublicKey publicKey() throws RefusedException {
         demandKnownKey();
+        if (key() instanceof CertifiedKey.MlDsa) {
+            throw new RefusedException("unsupported-key", this + " has an ML-DSA key, which only a CA may have");
+        }
         return key() instanceof CertifiedKey.Ecdsa ecdsa
                 ? ecdsa.key()
                 : CertifiedKey.javaKey(key() instanceof CertifiedKey.Rsa ? "RSA" : "Ed25519", publicKeyInfo());
@@ -177,7 +199,7 @@ final class Certificate {
         if (lowS.equals(signature())) {
             return this;
         }
-        Certificate same = ofDer(form.with(lowS));
+        Certificate same = new Certificate(form.with(lowS));
         // Of the two values that s can have in a signature, one is right if and only if the other is.
         same.provenIssuer = provenIssuer;
         return same;

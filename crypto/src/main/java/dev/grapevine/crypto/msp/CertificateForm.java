@@ -6,6 +6,8 @@ import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.Asn1Reader.AlgorithmId;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
@@ -36,7 +38,7 @@ record CertificateForm(
     private static final List<Integer> UNIQUE_IDS = List.of(0x81, 0x82);
     private static final int EXTENSIONS = 0xa3;
 
-    /** @throws RefusedException if Go finds no certificate there */
+    /** @throws RefusedException if no version of Go finds a certificate there */
     static CertificateForm of(ByteString der) throws RefusedException {
         DerCursor all = new DerCursor(der);
         DerCursor certificate = all.enter(SEQUENCE);
@@ -65,6 +67,53 @@ record CertificateForm(
                 CertifiedKey.of(keyInfo, subject),
                 new CertificateExtensions(extensions(in, version)),
                 certificate.bits());
+    }
+
+    /** @throws RefusedException if the version of Go that has built this release refuses the certificate */
+    void demandReadable(FabricRules release) throws RefusedException {
+        if (!release.has(Change.GO_1_27_CERTIFICATES)) {
+            demand(!hasOtherValues(), "a name has a value that is not a string");
+            return;
+        }
+        demand(!hasMappedAddress(), "an alternative name is an IPv4-mapped IPv6 address");
+        demand(
+                extensions
+                        .nameConstraints()
+                        .filter(NameConstraints::areObsolete)
+                        .isEmpty(),
+                "a name constraint is an IPv4-mapped IPv6 address, or an email address with a second @");
+        demand(!hasMalformedMlDsaKey(), "its ML-DSA key is malformed");
+    }
+
+    /** Whether two releases may read this certificate differently, or judge a chain with it differently. */
+    boolean dependsOnRelease() {
+        return hasOtherValues()
+                || hasMappedAddress()
+                || hasMalformedMlDsaKey()
+                || extensions
+                        .alternativeNames()
+                        .filter(AlternativeNames::hasAmbiguousEmail)
+                        .isPresent()
+                || extensions
+                        .nameConstraints()
+                        .filter(NameConstraints::dependOnRelease)
+                        .isPresent();
+    }
+
+    private boolean hasOtherValues() {
+        return subject.hasOtherValues() || issuer.hasOtherValues();
+    }
+
+    private boolean hasMappedAddress() {
+        return extensions
+                .alternativeNames()
+                .filter(AlternativeNames::hasMappedAddress)
+                .isPresent();
+    }
+
+    private boolean hasMalformedMlDsaKey() {
+        return key instanceof CertifiedKey.Other other
+                && MlDsaLevel.of(other.algorithm()).isPresent();
     }
 
     private static int version(DerCursor in) throws RefusedException {

@@ -55,6 +55,13 @@ sealed interface CertifiedKey {
     /** Any two positive numbers. Whether they are fit for use shows when a signature is verified. */
     record Rsa(BigInteger modulus, long exponent) implements CertifiedKey {}
 
+    /** Any bytes of the right length. */
+    record MlDsa(MlDsaLevel level, ByteString bytes) implements CertifiedKey {
+        boolean hasSigned(ByteString signature, ByteString message) {
+            return level.verifies(bytes, signature, message);
+        }
+    }
+
     /** A key with which Fabric verifies nothing. */
     record Other(String algorithm) implements CertifiedKey {}
 
@@ -69,7 +76,11 @@ sealed interface CertifiedKey {
             case "1.2.840.113549.1.1.1" -> rsa(parameters, key);
             case "1.3.101.112" -> ed25519(parameters, key);
             case "1.2.840.10040.4.1" -> dsa(parameters, key);
-            default -> new Other(algorithm.oid());
+            default ->
+                MlDsaLevel.of(algorithm.oid())
+                        .filter(level -> parameters.isEmpty() && key.size() == level.keyBytes())
+                        .<CertifiedKey>map(level -> new MlDsa(level, key))
+                        .orElseGet(() -> new Other(algorithm.oid()));
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -30,6 +31,10 @@ public final class ChainBuilder {
     /** The reason of a refusal because a certificate of the chain has expired, or is not valid yet. */
     public static final String OUTSIDE_VALIDITY = "outside-validity";
 
+    /** Describes the key of a TLS certificate that cannot be used. */
+    public static final String ML_DSA_IN_TLS =
+            "an ML-DSA key, which Grapevine's TLS library cannot use; only its CAs may have such keys";
+
     private static final int MAX_TLS_RSA_BITS = 8192;
     private static final int MAX_TLS_NAME_COMPARISONS = 250_000;
     private static final int MAX_SIGNATURE_CHECKS = 100;
@@ -39,9 +44,15 @@ public final class ChainBuilder {
     private final Set<Certificate> roots;
     private final Map<ByteString, List<Certificate>> rootsByName;
     private final Map<ByteString, List<Certificate>> intermediatesByName;
+    private final FabricRules release;
     private volatile boolean hasReadClock;
 
     ChainBuilder(List<Certificate> roots, List<Certificate> intermediates) {
+        this(roots, intermediates, FabricRules.NEWEST);
+    }
+
+    ChainBuilder(List<Certificate> roots, List<Certificate> intermediates, FabricRules release) {
+        this.release = release;
         this.roots = new LinkedHashSet<>(roots);
         rootsByName = byName(this.roots);
         intermediatesByName = byName(new LinkedHashSet<>(intermediates));
@@ -119,6 +130,9 @@ public final class ChainBuilder {
         }
         Certificate leaf = certificates.get(0);
         leaf.demandKnownKey();
+        if (leaf.key() instanceof CertifiedKey.MlDsa) {
+            throw new RefusedException("unsupported-key", leaf + " has " + ML_DSA_IN_TLS);
+        }
         if (leaf.key() instanceof CertifiedKey.Rsa rsa && !RsaSignatures.isUsable(rsa)) {
             throw new RefusedException("unsupported-key", leaf + " has an RSA key that is too short or malformed");
         }
@@ -136,7 +150,7 @@ public final class ChainBuilder {
         }
     }
 
-    private static List<Certificate> usableForTls(List<Certificate> chain, Purpose purpose) throws RefusedException {
+    private List<Certificate> usableForTls(List<Certificate> chain, Purpose purpose) throws RefusedException {
         RefusedException.require(
                 NameConstraints.comparisons(chain) <= MAX_TLS_NAME_COMPARISONS,
                 "name-constraint",
@@ -171,14 +185,14 @@ public final class ChainBuilder {
                 + " intermediatecerts) until the first expires at " + older.notAfter();
     }
 
-    private static List<Certificate> usable(List<Certificate> chain, Purpose purpose) throws RefusedException {
+    private List<Certificate> usable(List<Certificate> chain, Purpose purpose) throws RefusedException {
         CertificatePolicies.demandSatisfied(chain);
         if (!chain.stream().allMatch(certificate -> certificate.extensions().permits(purpose.oid))) {
             throw new RefusedException(
                     "extended-key-usage",
                     "extended key usages of " + chain.get(0) + " or of its chain exclude " + purpose.label);
         }
-        NameConstraints.demandSatisfied(chain);
+        NameConstraints.demandSatisfied(chain, release);
         return chain;
     }
 

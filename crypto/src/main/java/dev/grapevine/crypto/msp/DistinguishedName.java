@@ -2,7 +2,6 @@ package dev.grapevine.crypto.msp;
 
 import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
 import static dev.grapevine.crypto.sign.DerCursor.SET;
-import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Printable;
@@ -19,9 +18,10 @@ import java.util.stream.Stream;
  * The name of a subject or an issuer.
  *
  * @param der the name as it came, since names are compared by their bytes
- * @param attributes its attributes, in the order of their encoding
+ * @param attributes those of its attributes that are strings, in the order of their encoding
+ * @param hasOtherValues whether an attribute is no string, which Go refuses before 1.27
  */
-record DistinguishedName(ByteString der, List<Attribute> attributes) {
+record DistinguishedName(ByteString der, List<Attribute> attributes, boolean hasOtherValues) {
     private static final Map<String, String> TYPES = Map.of(
             "2.5.4.3", "CN",
             "2.5.4.5", "SERIALNUMBER",
@@ -38,16 +38,17 @@ record DistinguishedName(ByteString der, List<Attribute> attributes) {
 
     static DistinguishedName of(ByteString der) throws RefusedException {
         List<Attribute> attributes = new ArrayList<>();
+        boolean hasOtherValues = false;
         for (DerCursor name = new DerCursor(der).enter(SEQUENCE); !name.isAtEnd(); ) {
             for (DerCursor set = name.enter(SET); !set.isAtEnd(); ) {
                 DerCursor attribute = set.enter(SEQUENCE);
                 String type = attribute.dottedIdentifier();
-                Optional<String> value = NameStrings.decode(attribute.element());
-                demand(value.isPresent(), "a name has a value that is not a string");
-                attributes.add(new Attribute(TYPES.getOrDefault(type, type), value.orElseThrow()));
+                Optional<String> value = NameStrings.decodeAny(attribute.element(), false);
+                value.ifPresent(text -> attributes.add(new Attribute(TYPES.getOrDefault(type, type), text)));
+                hasOtherValues |= value.isEmpty();
             }
         }
-        return new DistinguishedName(der, List.copyOf(attributes));
+        return new DistinguishedName(der, List.copyOf(attributes), hasOtherValues);
     }
 
     List<String> organizationalUnits() {

@@ -7,9 +7,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.idemix.CredentialProof;
+import dev.grapevine.crypto.idemix.Outcome;
 import dev.grapevine.crypto.idemix.Pseudonym;
 import dev.grapevine.crypto.idemix.WireMessage;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.MspId;
@@ -17,11 +20,7 @@ import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
-import org.hyperledger.fabric.protos.common.CombinedPrincipal;
 import org.hyperledger.fabric.protos.common.MSPIdentityAnonymity;
 import org.hyperledger.fabric.protos.common.MSPIdentityAnonymity.MSPIdentityAnonymityType;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
@@ -45,7 +44,10 @@ public final class IdemixIdentity implements MspIdentity {
     private static final Shape ROLE_SHAPE = Shape.message(Shape.TEXT, Shape.INT32);
 
     /** The results of proofs, by issuer key, attributes and proof. No other part of a configuration affects them, so all channels share them. */
-    private static final DigestCache<Verdict<Boolean>> PROOFS = new DigestCache<>();
+    private static final DigestCache<Verdict<Outcome>> PROOFS = new DigestCache<>();
+
+    /** The results of signatures that have been checked, so that {@link #dependsOnRelease} need not compute them again. */
+    private static final DigestCache<Outcome> SIGNATURES = new DigestCache<>();
 
     /** An estimate of the memory of a cached result. */
     private static final int RESULT_BYTES = 64;
@@ -66,6 +68,32 @@ public final class IdemixIdentity implements MspIdentity {
         this.unit = WireMessage.read(OU_SHAPE, fields.bytes(OU));
         this.role = WireMessage.read(ROLE_SHAPE, fields.bytes(ROLE));
         this.proof = fields.bytes(PROOF);
+    }
+
+    void demandReadableBy(FabricRules release) throws RefusedException {
+        require(pseudonym.isReadableBy(release), "malformed-identity", "the pseudonym is malformed");
+        long claimed = role.number(MSPRole.ROLE_FIELD_NUMBER);
+        require(
+                !release.has(Change.STRICT_IDEMIX) || (claimed >= 0 && claimed <= MSPRoleType.PEER_VALUE),
+                "malformed-identity",
+                "the role is not one of Idemix");
+    }
+
+    /** An identity whose signature is bad for every release counts for none, so it costs no proof. */
+    boolean dependsOnRelease(ByteString signature, ByteString message) {
+        Outcome signed = signature(signature, message);
+        if (!signed.equals(Outcome.SUCCESS)) {
+            return signed.dependsOnRelease();
+        }
+        try {
+            for (FabricRules release : FabricRules.values()) {
+                demandReadableBy(release);
+            }
+            demandStrictProof();
+        } catch (RefusedException bySomeRelease) {
+            return true;
+        }
+        return proofOutcome().accepted().filter(Outcome::dependsOnRelease).isPresent();
     }
 
     @Override
@@ -117,12 +145,16 @@ public final class IdemixIdentity implements MspIdentity {
     @Override
     public synchronized Optional<Rejection> validate() {
         if (validity == null) {
-            ByteString statement = statement();
-            Verdict<Boolean> known = PROOFS.get(statement);
-            validity = known == null ? checkProof() : known;
-            if (known == null) {
-                PROOFS.put(statement, validity, RESULT_BYTES);
-            }
+            validity = Verdict.of(() -> {
+                if (msp.release().has(Change.STRICT_IDEMIX)) {
+                    demandStrictProof();
+                }
+                require(
+                        proofOutcome().demand().under(msp.release()),
+                        "invalid-proof",
+                        "the proof shows no credential of this MSP for the claimed OU and role");
+                return true;
+            });
         }
         return validity.isAccepted() ? Optional.empty() : Optional.of(validity.rejection());
     }
@@ -136,25 +168,39 @@ public final class IdemixIdentity implements MspIdentity {
                 .concat(proof);
     }
 
-    private Verdict<Boolean> checkProof() {
+    private CredentialProof readProof() throws RefusedException {
         try {
-            require(
-                    new CredentialProof(proof).proves(msp.issuer(), unit(), roleAttribute()),
-                    "invalid-proof",
-                    "the proof shows no credential of this MSP for the claimed OU and role");
-            return Verdict.accepted(true);
+            return new CredentialProof(proof);
         } catch (RefusedException e) {
-            return Verdict.rejected("invalid-proof", e.rejection().detail());
+            throw new RefusedException("invalid-proof", e.rejection().detail());
         }
+    }
+
+    /** These checks concern the pseudonym and the revocation key, which are not in the key of the cache. */
+    private void demandStrictProof() throws RefusedException {
+        CredentialProof read = readProof();
+        require(read.isFor(pseudonym), "invalid-proof", "the proof was made for another pseudonym");
+        require(read.isCanonical(), "invalid-proof", "a number or a point of the proof is not in canonical form");
+        msp.revocation().demandEpoch(read);
+    }
+
+    private Verdict<Outcome> proofOutcome() {
+        ByteString statement = statement();
+        Verdict<Outcome> outcome = PROOFS.get(statement);
+        if (outcome == null) {
+            outcome = Verdict.of(() -> readProof().proves(msp.issuer(), unit(), roleAttribute()));
+            PROOFS.put(statement, outcome, RESULT_BYTES);
+        }
+        return outcome;
     }
 
     /** Returns whether the proof is cached as valid, so that {@link #validate} costs little. */
     public boolean isKnownAsValid() {
-        Verdict<Boolean> known = PROOFS.get(statement());
-        return known != null && known.isAccepted();
+        Verdict<Outcome> known = PROOFS.get(statement());
+        return known != null && known.isAccepted() && known.value().under(msp.release());
     }
 
-    /** Returns whether the proof was made for this identity's pseudonym. Released Go peers do not ask that, so validation must not either. */
+    /** Returns whether the proof was made for this identity's pseudonym. Validation asks that only under the rules of strict releases. */
     public boolean ownsProof() {
         return Verdict.of(() -> new CredentialProof(proof))
                 .accepted()
@@ -164,17 +210,30 @@ public final class IdemixIdentity implements MspIdentity {
 
     @Override
     public boolean verify(ByteString signature, ByteString message) {
-        return msp.knownSignatures().contains(signerDigest(), signature, message)
-                || pseudonym.hasSigned(msp.issuer(), signature, message);
+        return signature(signature, message).under(msp.release());
     }
 
+    /** The known signatures serve channels of any release, so they take only those that every release accepts. */
     @Override
     public boolean verifyAndRemember(ByteString signature, ByteString message) {
-        boolean good = verify(signature, message);
-        if (good) {
+        Outcome outcome = signature(signature, message);
+        if (outcome.equals(Outcome.SUCCESS)) {
             msp.knownSignatures().add(signerDigest(), signature, message);
         }
-        return good;
+        return outcome.under(msp.release());
+    }
+
+    private Outcome signature(ByteString signature, ByteString message) {
+        if (msp.knownSignatures().contains(signerDigest(), signature, message)) {
+            return Outcome.SUCCESS;
+        }
+        ByteString question = Sha256.of(signerDigest(), Sha256.of(signature), message);
+        Outcome outcome = SIGNATURES.get(question);
+        if (outcome == null) {
+            outcome = pseudonym.hasSigned(msp.issuer(), signature, message);
+            SIGNATURES.put(question, outcome, RESULT_BYTES);
+        }
+        return outcome;
     }
 
     private ByteString signerDigest() {
@@ -184,21 +243,20 @@ public final class IdemixIdentity implements MspIdentity {
     /** Checks the proof last, so that an identity that no principal asks for costs no proof. */
     @Override
     public Optional<Rejection> satisfies(MSPPrincipal whole) {
-        Deque<MSPPrincipal> open = new ArrayDeque<>(List.of(whole));
+
         try {
-            while (!open.isEmpty()) {
-                demand(open.poll(), open);
+            for (MSPPrincipal part : CombinedPrincipals.ofIdemix(msp.release()).parts(whole, msp.version())) {
+                demand(part);
             }
         } catch (InvalidProtocolBufferException e) {
-            return Optional.of(new Rejection("malformed-principal", "principal cannot be parsed: " + e.getMessage()));
+            return Optional.of(Principals.malformed(e).rejection());
         } catch (RefusedException e) {
             return Optional.of(e.rejection());
         }
         return validate();
     }
 
-    private void demand(MSPPrincipal principal, Deque<MSPPrincipal> open)
-            throws RefusedException, InvalidProtocolBufferException {
+    private void demand(MSPPrincipal principal) throws RefusedException, InvalidProtocolBufferException {
         ByteString bytes = principal.getPrincipal();
         switch (principal.getPrincipalClassification()) {
             case ROLE -> demandRole(GoProtobuf.parse(MSPRole.getDefaultInstance(), bytes));
@@ -212,34 +270,38 @@ public final class IdemixIdentity implements MspIdentity {
             }
             case IDENTITY ->
                 require(bytes.equals(canonical()), "other-identity", "not the identity that the principal names");
-            case ANONYMITY -> {
-                Principals.demandSince13("anonymity", msp.version());
-                require(
-                        GoProtobuf.parse(MSPIdentityAnonymity.getDefaultInstance(), bytes)
-                                        .getAnonymityType()
-                                == MSPIdentityAnonymityType.ANONYMOUS,
-                        "not-nominal",
-                        "Idemix identities are anonymous");
-            }
-            case COMBINED ->
-                open.addAll(Principals.parts(
-                        GoProtobuf.parse(CombinedPrincipal.getDefaultInstance(), bytes), msp.version()));
-            case UNRECOGNIZED ->
+            case ANONYMITY -> demandAnonymous(bytes, msp.version());
+            case COMBINED, UNRECOGNIZED ->
                 throw Principals.unknown("classification " + principal.getPrincipalClassificationValue());
         }
     }
 
-    /** Every identity is a member and a client, and none is a peer, whatever role its credential has. */
+    static void demandAnonymous(ByteString principal, MspVersion version)
+            throws RefusedException, InvalidProtocolBufferException {
+        Principals.demandSince13("anonymity", version);
+        require(
+                GoProtobuf.parse(MSPIdentityAnonymity.getDefaultInstance(), principal)
+                                .getAnonymityType()
+                        == MSPIdentityAnonymityType.ANONYMOUS,
+                "not-nominal",
+                "Idemix identities are anonymous");
+    }
+
     private void demandRole(MSPRole wanted) throws RefusedException {
         Principals.demandMsp(wanted.getMspIdentifier(), this);
+        demandPossibleRole(wanted, msp.version());
+        require(
+                wanted.getRole() != MSPRoleType.ADMIN
+                        || role.number(MSPRole.ROLE_FIELD_NUMBER) == MSPRoleType.ADMIN_VALUE,
+                "not-admin",
+                "user is not an admin");
+    }
+
+    /** Every identity is a member and a client, and none is a peer, whatever role its credential has. */
+    static void demandPossibleRole(MSPRole wanted, MspVersion version) throws RefusedException {
         switch (wanted.getRole()) {
-            case MEMBER -> {}
-            case ADMIN ->
-                require(
-                        role.number(MSPRole.ROLE_FIELD_NUMBER) == MSPRoleType.ADMIN_VALUE,
-                        "not-admin",
-                        "user is not an admin");
-            case CLIENT -> Principals.demandSince13("the role client", msp.version());
+            case MEMBER, ADMIN -> {}
+            case CLIENT -> Principals.demandSince13("the role client", version);
             case PEER -> throw new RefusedException("not-peer", "an Idemix identity cannot be a peer");
             case ORDERER, UNRECOGNIZED -> throw Principals.unknown("role " + wanted.getRoleValue());
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.proto.MspId;
@@ -82,15 +83,20 @@ public final class Identity implements MspIdentity {
      * CERTIFICATE with nothing after it, and a canonically encoded signature. Empty if it is.
      */
     public static Optional<Rejection> wellFormed(ByteString idBytes) {
+        return wellFormed(idBytes, FabricRules.NEWEST);
+    }
+
+    /** As {@link #wellFormed(ByteString)}, for any release of Fabric. */
+    public static Optional<Rejection> wellFormed(ByteString idBytes, FabricRules release) {
         try {
-            demandWellFormed(idBytes);
+            demandWellFormed(idBytes, release);
             return Optional.empty();
         } catch (RefusedException e) {
             return Optional.of(e.rejection());
         }
     }
 
-    private static void demandWellFormed(ByteString idBytes) throws RefusedException {
+    private static void demandWellFormed(ByteString idBytes, FabricRules release) throws RefusedException {
         Pem block = Pem.first(idBytes)
                 .orElseThrow(() -> new RefusedException("malformed-identity", "there is no PEM block"));
         if (!block.rest().isEmpty()) {
@@ -99,7 +105,7 @@ public final class Identity implements MspIdentity {
         if (!block.type().equals("CERTIFICATE") && !block.type().isEmpty()) {
             throw new RefusedException("malformed-identity", "the PEM type must be CERTIFICATE, not " + block.type());
         }
-        Certificate certificate = Certificate.ofDer(block.content());
+        Certificate certificate = Certificate.ofDer(block.content(), release);
         boolean canonical = !certificate.isEcdsaSigned()
                 || EcdsaSignature.parse(certificate.signature())
                         .map(EcdsaSignature::toDer)
@@ -231,6 +237,11 @@ public final class Identity implements MspIdentity {
     public boolean isKnownAsNoPeer() {
         NodeOus units = rules.nodeOus();
         return units.enforced() && units.defines(NodeRole.PEER) && !units.hasRole(organizationalUnits(), NodeRole.PEER);
+    }
+
+    /** Whether two releases of Fabric may judge this identity differently. */
+    public boolean dependsOnRelease() {
+        return rules.dependsOnRelease(certificate);
     }
 
     boolean isExplicitAdmin() {

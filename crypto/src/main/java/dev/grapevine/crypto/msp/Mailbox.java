@@ -49,6 +49,11 @@ record Mailbox(String local, String domain) {
                 .map(domain -> new Mailbox(local.toString(), domain.toLowerCase(Locale.ROOT)));
     }
 
+    /** Go accepts a second separator as a part of the domain only before 1.27. */
+    boolean hasSecondSeparator() {
+        return domain.contains("@");
+    }
+
     private static Pattern allowed(boolean quoted, boolean escaped) {
         if (escaped) {
             return quoted ? QUOTED_ESCAPE : ANY;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.Ed25519Verifier;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.KnownSignatures;
@@ -53,13 +54,14 @@ public final class Msp {
     private final SignatureProvider provider;
     private final DigestCache<Identity> cache = new DigestCache<>();
 
-    private Msp(FabricMSPConfig config, MspVersion version, SignatureProvider provider) throws RefusedException {
+    private Msp(FabricMSPConfig config, MspVersion version, SignatureProvider provider, FabricRules release)
+            throws RefusedException {
         this.config = config;
         this.id = new MspId(config.getName());
         this.provider = provider;
         hashes = HashFamily.named(config.getCryptoConfig().getSignatureHashFamily());
         identifiers = IdentifierHash.named(config.getCryptoConfig().getIdentityIdentifierHashFunction());
-        authorities = Authorities.of(config, identifiers);
+        authorities = Authorities.of(config, identifiers, release);
         tls = Authorities.ofTls(config, authorities);
         tlsAuthorityPems = Stream.concat(tls.roots().stream(), tls.intermediates().stream())
                 .filter(Msp::isUsableForTls)
@@ -80,25 +82,40 @@ public final class Msp {
         }
     }
 
-    /** Sets an MSP up from its configuration in a channel; any fault in it refuses the MSP. */
+    /** Sets an MSP up as the newest release of Fabric does. */
     public static Verdict<Msp> of(MSPConfig config, MspVersion version, SignatureProvider provider) {
+        return of(config, version, provider, FabricRules.NEWEST);
+    }
+
+    /** Sets an MSP up from its configuration in a channel; any fault in it refuses the MSP. */
+    public static Verdict<Msp> of(
+            MSPConfig config, MspVersion version, SignatureProvider provider, FabricRules release) {
         if (config.getType() != X509_TYPE) {
             return Verdict.rejected(
                     "unsupported-msp", "MSP type " + config.getType() + "; peers have type " + X509_TYPE);
         }
         try {
-            return of(GoProtobuf.parse(FabricMSPConfig.getDefaultInstance(), config.getConfig()), version, provider);
+            return of(
+                    GoProtobuf.parse(FabricMSPConfig.getDefaultInstance(), config.getConfig()),
+                    version,
+                    provider,
+                    release);
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-msp", "not a FabricMSPConfig: " + e.getMessage());
         }
     }
 
-    /** The same, of an already parsed configuration. Its signing identity, if it has one, is not looked at. */
+    /** Sets an MSP up from a parsed configuration, as the newest release of Fabric does. Its signing identity, if it has one, is not looked at. */
     public static Verdict<Msp> of(FabricMSPConfig config, MspVersion version, SignatureProvider provider) {
+        return of(config, version, provider, FabricRules.NEWEST);
+    }
+
+    private static Verdict<Msp> of(
+            FabricMSPConfig config, MspVersion version, SignatureProvider provider, FabricRules release) {
         if (config.getName().isEmpty()) {
             return Verdict.rejected("malformed-msp", "the MSP has no name");
         }
-        return Verdict.of(() -> new Msp(config, version, provider));
+        return Verdict.of(() -> new Msp(config, version, provider, release));
     }
 
     /** Sets the local MSP up from its directory (cacerts, config.yaml and so on); needs no signing key. */
@@ -171,7 +188,9 @@ public final class Msp {
                     extended.addRevocationList(text);
                 }
             }
-            return all.equals(authorities.revocations()) ? this : new Msp(extended.build(), rules.version(), provider);
+            return all.equals(authorities.revocations())
+                    ? this
+                    : new Msp(extended.build(), rules.version(), provider, rules.release());
         });
     }
 
@@ -194,6 +213,19 @@ public final class Msp {
     /** Whether a certificate was judged at the present time, as Go does for one that begins a second before its zero time. */
     public boolean hasReadClock() {
         return authorities.hasReadClock() || tls.hasReadClock();
+    }
+
+    /** Whether two releases of Fabric may read a CA or an administrator differently. */
+    public boolean dependsOnRelease() {
+        return cas().stream().anyMatch(Certificate::dependsOnRelease) || rules.adminsDependOnRelease();
+    }
+
+    /** Whether two releases may judge the {@code id_bytes} of an identity differently, even if this MSP refuses them. */
+    public boolean dependsOnRelease(ByteString idBytes) {
+        return Verdict.of(() -> Certificate.ofPem(idBytes))
+                .accepted()
+                .filter(rules::dependsOnRelease)
+                .isPresent();
     }
 
     public MspId id() {
@@ -248,7 +280,7 @@ public final class Msp {
     }
 
     private Identity identity(PkiId pkiId, ByteString bytes, Certificate certificate) throws RefusedException {
-        certificate.demandKnownKey();
+        rules.demandReadableSigner(certificate);
         Identity identity = new Identity(this, pkiId, bytes, authorities.sanitise(certificate), rules);
         identity.cacheIn(cache, bytes, identity);
         return identity;
@@ -305,6 +337,11 @@ public final class Msp {
     PayloadVerifier verifier(Certificate certificate) throws RefusedException {
         if (certificate.key() instanceof CertifiedKey.Ed25519 edwards) {
             return new Ed25519Verifier(edwards.point());
+        }
+        if (certificate.key() instanceof CertifiedKey.MlDsa key && hashes.isPresent()) {
+            // Fabric hashes the message for every algorithm but Ed25519.
+            IdentifierHash hash = hashes.get() == HashFamily.SHA2 ? IdentifierHash.SHA256 : IdentifierHash.SHA3_256;
+            return (signature, payload) -> key.hasSigned(signature, hash.of(List.of(payload)));
         }
         if (!(certificate.key() instanceof CertifiedKey.Ecdsa ecdsa) || hashes.isEmpty()) {
             return (signature, payload) -> false;

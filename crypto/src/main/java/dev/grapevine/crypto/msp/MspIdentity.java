@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 
 /** An identity that an MSP has read: a certificate, or an Idemix pseudonym. Clients and signers may be either, but nodes have certificates. */
-public sealed interface MspIdentity permits Identity, IdemixIdentity {
+public sealed interface MspIdentity permits Identity, IdemixIdentity, ForeignIdentity {
     MspId mspId();
 
     /** Returns the bytes by which policies count the signers of one MSP only once. */

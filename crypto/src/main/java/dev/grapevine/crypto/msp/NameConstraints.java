@@ -4,6 +4,8 @@ import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The name constraints of a CA. As in Go, they bind the alternative names of the certificates below it, and never their subjects. */
 record NameConstraints(Subtrees permitted, Subtrees excluded) {
@@ -29,6 +32,17 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
 
     boolean areAllKnown() {
         return permitted.allKnown && excluded.allKnown;
+    }
+
+    /** Whether Go 1.27 refuses a certificate with these constraints, which earlier versions accept. */
+    boolean areObsolete() {
+        return Stream.of(permitted, excluded)
+                .anyMatch(names -> names.ranges.hasMappedAddress()
+                        || names.mailboxes.stream().anyMatch(Mailbox::hasSecondSeparator));
+    }
+
+    boolean dependOnRelease() {
+        return areObsolete() || permitted.ranges.hasHostBits() || excluded.ranges.hasHostBits();
     }
 
     /** Returns an upper bound of the comparisons with domains that {@link #demandSatisfied} makes for a chain. */
@@ -50,7 +64,7 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
     }
 
     /** Checks a chain that has its leaf first. */
-    static void demandSatisfied(List<Certificate> chain) throws RefusedException {
+    static void demandSatisfied(List<Certificate> chain, FabricRules release) throws RefusedException {
         for (int above = 1; above < chain.size(); above++) {
             Optional<NameConstraints> constraints =
                     chain.get(above).extensions().nameConstraints();
@@ -58,7 +72,7 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
                 Optional<AlternativeNames> names = below.extensions().alternativeNames();
                 if (constraints.isPresent()
                         && names.isPresent()
-                        && !constraints.get().allow(names.get())) {
+                        && !constraints.get().allow(names.get(), release)) {
                     throw new RefusedException(
                             "name-constraint", chain.get(above) + " does not allow an alternative name of " + below);
                 }
@@ -82,17 +96,21 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
         }
     }
 
-    private boolean allow(AlternativeNames names) {
+    private boolean allow(AlternativeNames names, FabricRules release) {
+        boolean isStrict = release.has(Change.GO_1_27_CERTIFICATES);
         return names.dnsNames().stream().allMatch(name -> allowDomain(name, permitted.domains, excluded.domains))
                 && names.uriHosts().stream().allMatch(this::allowUriHost)
                 && names.emails().stream()
-                        .allMatch(email ->
-                                Mailbox.of(email).filter(this::allowMailbox).isPresent())
-                && names.addresses().stream().allMatch(this::allowAddress);
+                        .allMatch(email -> Mailbox.of(email)
+                                .filter(mailbox -> !isStrict || !mailbox.hasSecondSeparator())
+                                .filter(this::allowMailbox)
+                                .isPresent())
+                && names.addresses().stream().allMatch(address -> allowAddress(address, release));
     }
 
-    private boolean allowAddress(ByteString address) {
-        return (permitted.ranges.isEmpty() || permitted.ranges.contains(address)) && !excluded.ranges.contains(address);
+    private boolean allowAddress(ByteString address, FabricRules release) {
+        return (permitted.ranges.isEmpty() || permitted.ranges.contains(address, release))
+                && !excluded.ranges.contains(address, release);
     }
 
     /** A URI must have a host that is no IP address, even if no constraint concerns URIs. */

@@ -32,7 +32,7 @@ final class NameStrings {
      *
      * @throws RefusedException if the string is not what its type says
      */
-    static Optional<String> decode(ByteString element) throws RefusedException {
+    private static Optional<String> decode(ByteString element) throws RefusedException {
         int tag = element.byteAt(0) & 0xff;
         DerCursor in = new DerCursor(element);
         return switch (tag) {
@@ -44,6 +44,27 @@ final class NameStrings {
             case BMP -> Optional.of(basicPlane(in.content(tag)));
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * Decodes the value of an attribute, which may be of any type but must be well-formed if Go knows the type.
+     *
+     * @param fractions whether a time may have fractions of a second
+     * @return nothing if the value is no string
+     */
+    static Optional<String> decodeAny(ByteString element, boolean fractions) throws RefusedException {
+        DerCursor value = new DerCursor(element);
+        switch (element.byteAt(0)) {
+            case DerCursor.BOOLEAN -> value.flag();
+            case DerCursor.INTEGER -> value.smallInteger();
+            case DerCursor.BIT_STRING -> value.bits();
+            case DerCursor.OBJECT_IDENTIFIER -> value.identifier();
+            case Asn1Times.UTC, Asn1Times.GENERALIZED -> Asn1Times.read(value, fractions);
+            default -> {
+                return decode(element);
+            }
+        }
+        return Optional.empty();
     }
 
     static String ascii(ByteString bytes) throws RefusedException {

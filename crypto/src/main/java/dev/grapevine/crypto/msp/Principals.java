@@ -5,11 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
-import org.hyperledger.fabric.protos.common.CombinedPrincipal;
 import org.hyperledger.fabric.protos.common.MSPIdentityAnonymity;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
@@ -17,15 +13,12 @@ import org.hyperledger.fabric.protos.common.OrganizationUnit;
 
 /** Decides whether an identity is what a principal of a policy asks for, under the rules of its own MSP. */
 record Principals(Identity identity, Rules rules) {
-    /**
-     * Fabric sets no limit on the nesting of combined principals, so they are taken apart without recursion.
-     *
-     * @throws RefusedException saying why it is not
-     */
+    /** @throws RefusedException saying why it is not */
     void demand(MSPPrincipal whole) throws RefusedException {
-        Deque<MSPPrincipal> open = new ArrayDeque<>(1);
+
         try {
-            for (MSPPrincipal principal = whole; principal != null; principal = open.poll()) {
+            for (MSPPrincipal principal :
+                    CombinedPrincipals.ofCertificates(rules.release()).parts(whole, rules.version())) {
                 ByteString bytes = principal.getPrincipal();
                 switch (principal.getPrincipalClassification()) {
                     case ROLE -> demandRole(GoProtobuf.parse(MSPRole.getDefaultInstance(), bytes));
@@ -34,15 +27,17 @@ record Principals(Identity identity, Rules rules) {
                     case IDENTITY -> demandSame(principal);
                     case ANONYMITY ->
                         demandAnonymity(GoProtobuf.parse(MSPIdentityAnonymity.getDefaultInstance(), bytes));
-                    case COMBINED ->
-                        open.addAll(parts(
-                                GoProtobuf.parse(CombinedPrincipal.getDefaultInstance(), bytes), rules.version()));
-                    case UNRECOGNIZED -> throw unknown("classification " + principal.getPrincipalClassificationValue());
+                    case COMBINED, UNRECOGNIZED ->
+                        throw unknown("classification " + principal.getPrincipalClassificationValue());
                 }
             }
         } catch (InvalidProtocolBufferException e) {
-            throw new RefusedException("malformed-principal", "principal cannot be parsed: " + e.getMessage());
+            throw malformed(e);
         }
+    }
+
+    static RefusedException malformed(InvalidProtocolBufferException e) {
+        return new RefusedException("malformed-principal", "principal cannot be parsed: " + e.getMessage());
     }
 
     static RefusedException unknown(String what) {
@@ -126,12 +121,6 @@ record Principals(Identity identity, Rules rules) {
         if (anonymity.getAnonymityType() != MSPIdentityAnonymity.MSPIdentityAnonymityType.NOMINAL) {
             throw new RefusedException("not-anonymous", "X.509 identities are not anonymous");
         }
-    }
-
-    static List<MSPPrincipal> parts(CombinedPrincipal combined, MspVersion version) throws RefusedException {
-        demandSince13("a combined principal", version);
-        RefusedException.require(combined.getPrincipalsCount() > 0, "malformed-principal", "combines nothing");
-        return combined.getPrincipalsList();
     }
 
     static void demandSince13(String what, MspVersion version) throws RefusedException {

@@ -1,9 +1,6 @@
 package dev.grapevine.crypto.msp;
 
-import static dev.grapevine.crypto.sign.DerCursor.BIT_STRING;
-import static dev.grapevine.crypto.sign.DerCursor.BOOLEAN;
 import static dev.grapevine.crypto.sign.DerCursor.INTEGER;
-import static dev.grapevine.crypto.sign.DerCursor.OBJECT_IDENTIFIER;
 import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
 import static dev.grapevine.crypto.sign.DerCursor.SET;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
@@ -11,7 +8,6 @@ import static dev.grapevine.crypto.sign.DerCursor.demand;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.Asn1Reader.AlgorithmId;
 import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.RefusedException;
@@ -95,25 +91,12 @@ final class RevocationList {
             for (Asn1Reader set = name.enter(SET); !set.isAtEnd(); ) {
                 Asn1Reader attribute = set.enter(SEQUENCE);
                 attribute.value().identifier();
-                checkAttributeValue(attribute.element());
+                NameStrings.decodeAny(attribute.element(), true);
             }
         }
         Asn1Times.check(in.value());
         if (in.isAt(Asn1Times.UTC) || in.isAt(Asn1Times.GENERALIZED)) {
             Asn1Times.check(in.value());
-        }
-    }
-
-    /** A value may be of any type, but must be well-formed if Go knows the type. */
-    private static void checkAttributeValue(ByteString element) throws RefusedException {
-        DerCursor value = new DerCursor(element);
-        switch (element.byteAt(0)) {
-            case BOOLEAN -> value.flag();
-            case INTEGER -> value.smallInteger();
-            case BIT_STRING -> value.bits();
-            case OBJECT_IDENTIFIER -> value.identifier();
-            case Asn1Times.UTC, Asn1Times.GENERALIZED -> Asn1Times.check(value);
-            default -> NameStrings.decode(element);
         }
     }
 

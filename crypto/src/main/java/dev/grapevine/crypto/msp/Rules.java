@@ -1,6 +1,8 @@
 package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import java.util.HashSet;
@@ -55,10 +57,46 @@ final class Rules {
         }
         for (ByteString pem : pems) {
             Certificate admin = authorities.sanitise(Certificate.ofPem(pem));
-            admin.demandKnownKey();
+            demandReadable(admin);
             demandFitForAdmin(admin);
             admins.add(admin);
         }
+    }
+
+    /** @throws RefusedException if the MSP makes no identity of this certificate */
+    void demandReadable(Certificate certificate) throws RefusedException {
+        certificate.under(release()).demandKnownKey();
+        if (certificate.key() instanceof CertifiedKey.MlDsa && !release().has(Change.ML_DSA_IDENTITIES)) {
+            throw unsupportedKey("ML-DSA");
+        }
+    }
+
+    /** As {@link #demandReadable}, for a signer. Fabric v2.5 knows neither Ed25519 nor the version that allows it. */
+    void demandReadableSigner(Certificate certificate) throws RefusedException {
+        demandReadable(certificate);
+        if (hasEarlyEd25519(certificate) && !release().has(Change.V3_LIBRARIES)) {
+            throw unsupportedKey("Ed25519");
+        }
+    }
+
+    /** Whether two releases may judge an identity with this certificate differently. */
+    boolean dependsOnRelease(Certificate certificate) {
+        return certificate.dependsOnRelease()
+                || certificate.key() instanceof CertifiedKey.MlDsa
+                || hasEarlyEd25519(certificate);
+    }
+
+    boolean adminsDependOnRelease() {
+        return admins.stream().anyMatch(this::dependsOnRelease);
+    }
+
+    private boolean hasEarlyEd25519(Certificate certificate) {
+        return certificate.key() instanceof CertifiedKey.Ed25519 && !version.includes(MspVersion.V3_0);
+    }
+
+    private RefusedException unsupportedKey(String type) {
+        return new RefusedException(
+                "unsupported-key", "members cannot have keys of type " + type + " under " + version);
     }
 
     private void demandFitForAdmin(Certificate admin) throws RefusedException {
@@ -88,6 +126,10 @@ final class Rules {
 
     MspVersion version() {
         return version;
+    }
+
+    FabricRules release() {
+        return authorities.release();
     }
 
     NodeOus nodeOus() {
@@ -126,13 +168,16 @@ final class Rules {
      * accepting it changes no validation code, and keeps a configuration readable that names it as an administrator.
      */
     private void demandMemberKey(Certificate certificate) throws RefusedException {
+        if (certificate.key() instanceof CertifiedKey.MlDsa) {
+            throw unsupportedKey("ML-DSA");
+        }
         if (version.includes(MspVersion.V3_0)) {
             RefusedException.require(
                     !(certificate.key() instanceof CertifiedKey.Rsa),
                     "unsupported-key",
                     "members cannot have keys of type RSA");
         } else if (certificate.key() instanceof CertifiedKey.Ed25519) {
-            throw new RefusedException("unsupported-key", "members cannot have keys of type Ed25519 under " + version);
+            throw unsupportedKey("Ed25519");
         }
     }
 

@@ -47,7 +47,10 @@ record SignatureAlgorithm(Scheme scheme, Hash hash) {
         ECDSA,
         PKCS1,
         PSS,
-        ED25519
+        ED25519,
+        ML_DSA_44,
+        ML_DSA_65,
+        ML_DSA_87
     }
 
     enum Hash {
@@ -85,12 +88,17 @@ record SignatureAlgorithm(Scheme scheme, Hash hash) {
     static Optional<SignatureAlgorithm> of(AlgorithmId id) {
         return switch (id.oid()) {
             case PSS -> Verdict.of(() -> pss(id.parameters())).accepted();
-            case ED25519 ->
-                id.parameters().isEmpty()
-                        ? Optional.of(new SignatureAlgorithm(Scheme.ED25519, Hash.SHA512))
-                        : Optional.empty();
+            case ED25519 -> pure(Scheme.ED25519, id);
+            case "2.16.840.1.101.3.4.3.17" -> pure(Scheme.ML_DSA_44, id);
+            case "2.16.840.1.101.3.4.3.18" -> pure(Scheme.ML_DSA_65, id);
+            case "2.16.840.1.101.3.4.3.19" -> pure(Scheme.ML_DSA_87, id);
             default -> Optional.ofNullable(WITHOUT_PARAMETERS.get(id.oid()));
         };
+    }
+
+    /** Such a scheme signs the message itself, so the hash is not used. It must have no parameters. */
+    private static Optional<SignatureAlgorithm> pure(Scheme scheme, AlgorithmId id) {
+        return id.parameters().isEmpty() ? Optional.of(new SignatureAlgorithm(scheme, Hash.SHA512)) : Optional.empty();
     }
 
     /** The mask must use the message's hash, and the salt must be as long as that hash. */
@@ -136,7 +144,14 @@ record SignatureAlgorithm(Scheme scheme, Hash hash) {
             case ED25519 ->
                 key instanceof CertifiedKey.Ed25519 edwards
                         && new Ed25519Verifier(edwards.point()).verify(signature, signed);
+            case ML_DSA_44 -> isMlDsaOf(key, MlDsaLevel.ML_DSA_44, signature, signed);
+            case ML_DSA_65 -> isMlDsaOf(key, MlDsaLevel.ML_DSA_65, signature, signed);
+            case ML_DSA_87 -> isMlDsaOf(key, MlDsaLevel.ML_DSA_87, signature, signed);
         };
+    }
+
+    private static boolean isMlDsaOf(CertifiedKey key, MlDsaLevel level, ByteString signature, ByteString signed) {
+        return key instanceof CertifiedKey.MlDsa own && own.level() == level && own.hasSigned(signature, signed);
     }
 
     private static boolean isEcdsaOf(CertifiedKey.Ecdsa key, ByteString signature, ByteString digest) {

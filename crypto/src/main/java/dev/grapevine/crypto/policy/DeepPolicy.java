@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.policy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.List;
@@ -11,16 +12,23 @@ import java.util.Optional;
  */
 record DeepPolicy(SignaturePolicy policy) implements Policy {
     /** Compiles a serialised common.SignaturePolicyEnvelope of any depth that Go reads. */
-    static Verdict<? extends Policy> parse(ByteString envelope) {
+    static Verdict<? extends Policy> parse(ByteString envelope, FabricRules rules) {
         Verdict<SignaturePolicy> usual = SignaturePolicy.parse(envelope);
         return usual.isAccepted()
-                ? usual
-                : DeepStack.call(() -> SignaturePolicy.parseUnbounded(envelope)).map(DeepPolicy::new);
+                ? usual.value().under(rules)
+                : DeepStack.call(() -> SignaturePolicy.parseUnbounded(envelope))
+                        .then(deep -> deep.under(rules))
+                        .map(DeepPolicy::new);
     }
 
     @Override
     public Optional<Rejection> evaluate(List<? extends Signatory> signatories) {
         return DeepStack.call(() -> policy.evaluate(signatories));
+    }
+
+    @Override
+    public boolean dependsOnRelease() {
+        return policy.dependsOnRelease();
     }
 
     @Override

@@ -19,6 +19,11 @@ public interface Policy {
      */
     Demand demand();
 
+    /** Whether two releases of Fabric may evaluate this policy differently for the same valid signers. */
+    default boolean dependsOnRelease() {
+        return false;
+    }
+
     /** A policy that nothing satisfies, in place of one that does not exist (as in Fabric, looking it up never fails). */
     static Policy missing(String name) {
         return new MissingPolicy(name);

@@ -2,6 +2,7 @@ package dev.grapevine.crypto.policy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
@@ -24,11 +25,16 @@ public final class PolicyTree {
     private final String path;
     private final Map<String, Policy> policies;
     private final Map<String, PolicyTree> groups;
+    private final FabricRules rules;
+    private final boolean dependsOnRelease;
 
-    private PolicyTree(String path, Map<String, Policy> policies, Map<String, PolicyTree> groups) {
+    private PolicyTree(String path, Map<String, Policy> policies, Map<String, PolicyTree> groups, FabricRules rules) {
+        this.rules = rules;
         this.path = path;
         this.policies = policies;
         this.groups = groups;
+        this.dependsOnRelease = groups.values().stream().anyMatch(PolicyTree::dependsOnRelease)
+                || policies.values().stream().anyMatch(Policy::dependsOnRelease);
     }
 
     /**
@@ -36,30 +42,36 @@ public final class PolicyTree {
      *
      * @param root the group's name, under which absolute paths start ("Channel")
      */
-    public static Verdict<PolicyTree> of(String root, ConfigGroup group) {
-        return Verdict.of(() -> compile("/" + root, group));
+    public static Verdict<PolicyTree> of(String root, ConfigGroup group, FabricRules rules) {
+        return Verdict.of(() -> compile("/" + root, group, rules));
     }
 
-    private static PolicyTree compile(String path, ConfigGroup group) throws RefusedException {
+    /** Compiles all policies of a group as the newest release of Fabric does. */
+    public static Verdict<PolicyTree> of(String root, ConfigGroup group) {
+        return of(root, group, FabricRules.NEWEST);
+    }
+
+    private static PolicyTree compile(String path, ConfigGroup group, FabricRules rules) throws RefusedException {
         Map<String, PolicyTree> groups = new TreeMap<>();
         for (Map.Entry<String, ConfigGroup> entry : group.getGroupsMap().entrySet()) {
-            groups.put(entry.getKey(), compile(path + "/" + entry.getKey(), entry.getValue()));
+            groups.put(entry.getKey(), compile(path + "/" + entry.getKey(), entry.getValue(), rules));
         }
         Map<String, Policy> policies = new TreeMap<>();
         for (Map.Entry<String, ConfigPolicy> entry : group.getPoliciesMap().entrySet()) {
-            Verdict<? extends Policy> policy = compile(entry.getValue(), groups);
+            Verdict<? extends Policy> policy = compile(entry.getValue(), groups, rules);
             policies.put(entry.getKey(), policy.at(path + "/" + entry.getKey()).demand());
         }
-        return new PolicyTree(path, policies, groups);
+        return new PolicyTree(path, policies, groups, rules);
     }
 
-    private static Verdict<? extends Policy> compile(ConfigPolicy policy, Map<String, PolicyTree> groups) {
+    private static Verdict<? extends Policy> compile(
+            ConfigPolicy policy, Map<String, PolicyTree> groups, FabricRules rules) {
         if (!policy.hasPolicy()) {
             return Verdict.rejected("empty-policy", "the configuration names it but does not hold it");
         }
         int type = policy.getPolicy().getType();
         return switch (type) {
-            case SIGNATURE -> DeepPolicy.parse(policy.getPolicy().getValue());
+            case SIGNATURE -> DeepPolicy.parse(policy.getPolicy().getValue(), rules);
             case IMPLICIT_META -> ImplicitMetaPolicy.parse(policy.getPolicy().getValue(), groups.values());
             default -> Verdict.rejected("unknown-policy-type", "policy type " + type);
         };
@@ -91,6 +103,16 @@ public final class PolicyTree {
         }
         PolicyTree below = groups.get(name.substring(0, slash));
         return below == null ? null : below.relative(name.substring(slash + 1));
+    }
+
+    /** The rules under which these policies were compiled. */
+    public FabricRules rules() {
+        return rules;
+    }
+
+    /** Whether two releases of Fabric may compile or evaluate one of these policies differently. */
+    public boolean dependsOnRelease() {
+        return dependsOnRelease;
     }
 
     /** The tree of a group right below this one. */
@@ -151,6 +173,11 @@ public final class PolicyTree {
                             "implicit policy evaluation failed - " + satisfied
                                     + " sub-policies were satisfied, but this policy requires " + needed + " of the '"
                                     + subPolicy + "' sub-policies to be satisfied"));
+        }
+
+        @Override
+        public boolean dependsOnRelease() {
+            return policies.stream().anyMatch(Policy::dependsOnRelease);
         }
 
         @Override

@@ -4,6 +4,9 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.msp.CombinedPrincipals;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
@@ -39,9 +42,13 @@ public final class SignaturePolicy implements Policy {
             new Rejection("policy-not-satisfied", "signature set did not satisfy policy");
 
     private final Rule root;
+    private final List<MSPPrincipal> principals;
+    private final boolean hasNegativeThreshold;
 
-    private SignaturePolicy(Rule root) {
+    private SignaturePolicy(Rule root, List<MSPPrincipal> principals, boolean hasNegativeThreshold) {
         this.root = root;
+        this.principals = principals;
+        this.hasNegativeThreshold = hasNegativeThreshold;
     }
 
     /** Compiles a serialised common.SignaturePolicyEnvelope of a channel configuration, which must have version 0 and may be of any size. */
@@ -126,7 +133,20 @@ public final class SignaturePolicy implements Policy {
 
     private static Verdict<SignaturePolicy> compile(SignaturePolicyEnvelope envelope, int maxDepth, int maxRules) {
         RuleCompiler compiler = new RuleCompiler(envelope.getIdentitiesList(), maxDepth, maxRules);
-        return Verdict.of(() -> new SignaturePolicy(compiler.compile(envelope.getRule(), 1)));
+        return Verdict.of(() -> compiler.compile(envelope.getRule(), 1))
+                .map(root -> new SignaturePolicy(root, compiler.principals, compiler.hasNegativeThreshold));
+    }
+
+    /** Returns this policy if the release compiles it. The methods that make a policy accept whatever any release accepts. */
+    public Verdict<SignaturePolicy> under(FabricRules rules) {
+        return hasNegativeThreshold && rules.has(Change.NO_NEGATIVE_THRESHOLD)
+                ? Verdict.rejected("negative-threshold", "a rule demands a negative number of signatures")
+                : Verdict.accepted(this);
+    }
+
+    @Override
+    public boolean dependsOnRelease() {
+        return hasNegativeThreshold || principals.stream().anyMatch(CombinedPrincipals::dependsOnRelease);
     }
 
     @Override
@@ -195,6 +215,7 @@ public final class SignaturePolicy implements Policy {
         private final int maxDepth;
         private final int maxRules;
         private int rules;
+        private boolean hasNegativeThreshold;
 
         RuleCompiler(List<MSPPrincipal> principals, int maxDepth, int maxRules) {
             this.principals = principals;
@@ -224,6 +245,7 @@ public final class SignaturePolicy implements Policy {
         }
 
         private SignaturePolicy.Rule outOf(NOutOf message, int depth) throws RefusedException {
+            hasNegativeThreshold |= message.getN() < 0;
             List<SignaturePolicy.Rule> compiled = new ArrayList<>();
             for (org.hyperledger.fabric.protos.common.SignaturePolicy inner : message.getRulesList()) {
                 compiled.add(compile(inner, depth + 1));

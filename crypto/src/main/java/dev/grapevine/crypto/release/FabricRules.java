@@ -4,6 +4,7 @@ import static dev.grapevine.crypto.release.FabricRules.Change.BOUNDED_PRINCIPALS
 import static dev.grapevine.crypto.release.FabricRules.Change.GO_1_27_CERTIFICATES;
 import static dev.grapevine.crypto.release.FabricRules.Change.JSON_V2;
 import static dev.grapevine.crypto.release.FabricRules.Change.LONE_CONFIGURATION;
+import static dev.grapevine.crypto.release.FabricRules.Change.ML_DSA_IDENTITIES;
 import static dev.grapevine.crypto.release.FabricRules.Change.NO_NEGATIVE_THRESHOLD;
 import static dev.grapevine.crypto.release.FabricRules.Change.STRICT_IDEMIX;
 import static dev.grapevine.crypto.release.FabricRules.Change.V3_LIBRARIES;
@@ -28,6 +29,7 @@ public enum FabricRules {
             STRICT_IDEMIX,
             NO_NEGATIVE_THRESHOLD,
             BOUNDED_PRINCIPALS,
+            ML_DSA_IDENTITIES,
             JSON_V2);
 
     /** The rules of code that is not told a release, such as the gossip library and the commands. */
@@ -50,6 +52,8 @@ public enum FabricRules {
         NO_NEGATIVE_THRESHOLD,
         /** Combined principals are limited in their depth and their number of parts. */
         BOUNDED_PRINCIPALS,
+        /** An MSP reads an identity with an ML-DSA key and checks its signatures, though it finds the identity invalid. */
+        ML_DSA_IDENTITIES,
         /** With CouchDB, values and queries go through Go's second JSON library. */
         JSON_V2
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fields {
     /** Messages within messages, the outermost included, that Go reads. */
-    private static final int MAX_DEPTH = 10_000;
+    public static final int MAX_DEPTH = 10_000;
 
     private final MessageType type;
     private final @Nullable Object[] values;
@@ -35,8 +35,32 @@ public final class Fields {
 
     /** Reads a message; null if a Go program would refuse it. */
     public static @Nullable Fields read(MessageType type, ByteString bytes) {
+        return read(type, bytes, MAX_DEPTH);
+    }
+
+    /** Reads a message with another limit on its depth. Reading recurses that deep, so the caller provides the stack. */
+    public static @Nullable Fields read(MessageType type, ByteString bytes, int maxDepth) {
         Fields fields = new Fields(type);
-        return fields.merge(bytes, MAX_DEPTH) ? fields : null;
+        return fields.merge(bytes, maxDepth) ? fields : null;
+    }
+
+    /** Counts the levels of messages, the outermost included, without recursion. It does not check that they are well-formed. */
+    public static int depth(MessageType type, ByteString bytes) {
+        record Nested(MessageType type, ByteString bytes) {}
+        int depth = 0;
+        for (List<Nested> level = List.of(new Nested(type, bytes)); !level.isEmpty(); depth++) {
+            List<Nested> below = new ArrayList<>();
+            for (Nested message : level) {
+                for (FieldCursor cursor = new FieldCursor(message.bytes()); cursor.next(); ) {
+                    MessageType.Field field = message.type().field(cursor.number());
+                    if (field != null && field.message() != null && cursor.wireType() == FieldCursor.BYTES) {
+                        below.add(new Nested(field.message(), cursor.value()));
+                    }
+                }
+            }
+            level = below;
+        }
+        return depth;
     }
 
     private boolean merge(ByteString bytes, int depth) {
@@ -171,7 +195,8 @@ public final class Fields {
      */
     public <T> T toMessage(Parser<T> parser) {
         CodedInputStream input = new FieldsWriter(false).write(this).newCodedInput();
-        input.setRecursionLimit(MAX_DEPTH);
+        // Reading has bounded the depth already.
+        input.setRecursionLimit(Integer.MAX_VALUE);
         try {
             return parser.parseFrom(input);
         } catch (InvalidProtocolBufferException e) {

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Rejection;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -26,6 +28,8 @@ import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.msp.FabricCryptoConfig;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MspVersionsTest {
     private static final UnaryOperator<FabricMSPConfig.Builder> AS_IS = UnaryOperator.identity();
@@ -84,7 +88,25 @@ class MspVersionsTest {
         for (int i = 0; i < 20_000; i++) {
             nested = combined(nested);
         }
-        assertThat(member(organisation.msp(), NodeRole.PEER).satisfies(nested)).isEmpty();
+        assertThat(member(organisation.msp(FabricRules.V3_1_5), NodeRole.PEER).satisfies(nested))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 1, false", "9, 1, true", "1, 1024, false", "1, 1025, true", "8, 1024, false", "8, 1025, true"})
+    void onlyTheNewestReleaseBoundsCombinedPrincipals(int depth, int parts, boolean isBeyond) {
+        MSPPrincipal nested =
+                combined(Collections.nCopies(parts, role(MSPRoleType.MEMBER)).toArray(MSPPrincipal[]::new));
+        for (int level = 1; level < depth; level++) {
+            nested = combined(nested);
+        }
+        for (FabricRules rules : FabricRules.values()) {
+            assertThat(member(organisation.msp(rules), NodeRole.PEER)
+                            .satisfies(nested)
+                            .isPresent())
+                    .isEqualTo(isBeyond && rules == FabricRules.V3_1_6);
+        }
+        assertThat(CombinedPrincipals.dependsOnRelease(nested)).isEqualTo(isBeyond);
     }
 
     @Test

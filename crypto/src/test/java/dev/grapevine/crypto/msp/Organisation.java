@@ -6,6 +6,7 @@ import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
@@ -15,6 +16,7 @@ import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
+import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /** A generated organisation to try rules on; the same in every run. */
@@ -40,6 +42,13 @@ final class Organisation {
 
     Msp msp() {
         return setUp(MspVersion.V1_4_3, UnaryOperator.identity()).value();
+    }
+
+    Msp msp(FabricRules rules) {
+        MSPConfig config =
+                MSPConfig.newBuilder().setConfig(config().toByteString()).build();
+        return Msp.of(config, MspVersion.V1_4_3, SignatureProvider.bouncyCastle(), rules)
+                .value();
     }
 
     static ByteString serialized(ByteString pem) {

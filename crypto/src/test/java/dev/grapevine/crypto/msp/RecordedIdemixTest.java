@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.RecordedAnswers;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.proto.Hex;
@@ -19,6 +21,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
@@ -33,26 +37,41 @@ class RecordedIdemixTest {
 
     @Test
     @Tag("slow")
-    void everyAnswerIsThatOfFabric31() throws IOException {
+    void everyAnswerIsThatOfTheReleaseAndEveryDifferenceIsNoticed() throws IOException {
+        RecordedAnswers answers = new RecordedAnswers("idemix");
         List<String> differences = new ArrayList<>();
         List<JsonNode> cases = cases();
         for (JsonNode input : cases) {
-            String expected = input.get("v3.1.5").asText();
-            String answer = answer(input);
-            if (!answer.equals(expected)) {
-                differences.add(input.get("name").asText() + ": " + answer + " instead of " + expected);
+            String name = input.get("name").asText();
+            boolean stopsOlderReleases = input.get("version").asText().equals("V3_0");
+            Set<String> counting = new TreeSet<>();
+            Set<Boolean> noticed = new TreeSet<>();
+            for (FabricRules rules : FabricRules.values()) {
+                String expected = answers.of(input, stopsOlderReleases ? FabricRules.V3_1_6 : rules);
+                String answer = answer(input, rules);
+                if (!answer.equals(expected)
+                        && !(stopsOlderReleases && answer.startsWith("valid=1") && rules != FabricRules.V3_1_6)) {
+                    differences.add(name + ", " + rules + ": " + answer + " instead of " + expected);
+                }
+                if (msp(input, rules).isAccepted()) {
+                    // An identity without a good signature counts for nothing.
+                    counting.add(answer.matches(".*signatures=0*1.*") ? answer : "");
+                    noticed.add(dependsOnRelease(input, msp(input, rules).value()));
+                }
+            }
+            if (noticed.size() > 1 || (counting.size() > 1 && !noticed.contains(true))) {
+                differences.add(name + " depends on the release unnoticed: " + counting);
             }
         }
-
         assertThat(cases).hasSizeGreaterThan(150);
         assertThat(differences).isEmpty();
     }
 
     @Test
-    void aKeyOnAnotherCurveIsRefusedWithThatReason() throws IOException {
+    void aKeyOnAnotherCurveThanTheNamedOneIsRefusedWithThatReason() throws IOException {
         assertThat(cases())
                 .filteredOn(input -> input.get("name").asText().startsWith("an issuer key: on the curve"))
-                .extracting(input -> msp(input).rejection().reason())
+                .extracting(input -> msp(input, FabricRules.NEWEST).rejection().reason())
                 .containsExactly("unsupported-curve", "unsupported-curve");
     }
 
@@ -66,16 +85,27 @@ class RecordedIdemixTest {
         }
     }
 
-    private Verdict<IdemixMsp> msp(JsonNode input) {
-        String version = input.get("version").asText();
-        return msps.computeIfAbsent(
-                version + input.get("config").asText(),
-                first -> IdemixMsp.of(
-                        bytes(input.get("config")), MspVersion.valueOf(version), SignatureProvider.bouncyCastle()));
+    private static boolean dependsOnRelease(JsonNode input, IdemixMsp msp) throws InvalidProtocolBufferException {
+        ByteString idBytes = GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), bytes(input.get("identity")))
+                .getIdBytes();
+        return input.get("signatures")
+                .valueStream()
+                .anyMatch(signed -> msp.dependsOnRelease(idBytes, bytes(signed.get(1)), bytes(signed.get(0))));
     }
 
-    private String answer(JsonNode input) throws InvalidProtocolBufferException {
-        Verdict<IdemixMsp> msp = msp(input);
+    private Verdict<IdemixMsp> msp(JsonNode input, FabricRules rules) {
+        String version = input.get("version").asText();
+        return msps.computeIfAbsent(
+                rules.name() + version + input.get("config").asText(),
+                first -> IdemixMsp.of(
+                        bytes(input.get("config")),
+                        MspVersion.valueOf(version),
+                        SignatureProvider.bouncyCastle(),
+                        rules));
+    }
+
+    private String answer(JsonNode input, FabricRules rules) throws InvalidProtocolBufferException {
+        Verdict<IdemixMsp> msp = msp(input, rules);
         if (!msp.isAccepted()) {
             return "MSP refused";
         }

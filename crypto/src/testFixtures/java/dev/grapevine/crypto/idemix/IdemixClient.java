@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.msp.IdemixMsp;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.crypto.wire.FieldCursor;
 import dev.grapevine.proto.MspId;
@@ -70,7 +71,7 @@ public record IdemixClient(ByteString idBytes, BigInteger secret, BigInteger bli
     private static IssuerKey issuer() {
         try {
             return IssuerKey.read(
-                    IdemixMSPConfig.parseFrom(mspConfig().getConfig()).getIpk());
+                    IdemixMSPConfig.parseFrom(mspConfig().getConfig()).getIpk(), FabricRules.NEWEST);
         } catch (InvalidProtocolBufferException | RefusedException e) {
             throw new IllegalStateException("the recorded issuer key is refused", e);
         }

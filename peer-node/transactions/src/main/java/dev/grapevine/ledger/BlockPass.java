@@ -16,6 +16,7 @@ import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.reason.Wording;
 import dev.grapevine.ledger.state.Height;
@@ -102,6 +103,9 @@ final class BlockPass {
      */
     ChannelRules decide(ExaminedTransaction transaction, ChannelRules rules) {
         Reason reason = transaction.fault();
+        if (reason != null && reason.code() == TxValidationCode.NOT_VALIDATED) {
+            throw new UndecidableException(reason.text());
+        }
         if (transaction.configuration() == null) {
             rules.requireJudgeable();
             if (transaction.invocation() != null) {

@@ -5,6 +5,7 @@ import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.crypto.msp.IdemixIdentity;
 import dev.grapevine.crypto.msp.IdemixMsp;
 import dev.grapevine.crypto.msp.MspVersion;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Verdict;
 import java.util.List;
@@ -16,7 +17,7 @@ final class IdemixTargets {
     private IdemixTargets() {}
 
     private static Verdict<IdemixMsp> msp(ByteString config) {
-        return IdemixMsp.of(config, MspVersion.V1_4_3, SignatureProvider.bouncyCastle());
+        return IdemixMsp.of(config, MspVersion.V1_4_3, SignatureProvider.bouncyCastle(), FabricRules.NEWEST);
     }
 
     static Target configuration() {

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc.tls;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.msp.ChainBuilder;
 import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.crypto.pem.PemKey;
 import dev.grapevine.crypto.pem.PemText;
@@ -53,6 +54,10 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
 
     private static TlsCredentials of(List<X509Certificate> chain, String source, PemText keys) {
         X509Certificate leaf = chain.get(0);
+        if (leaf.getPublicKey().getAlgorithm().startsWith("ML-DSA")) {
+            throw new IllegalArgumentException(
+                    leaf.getSubjectX500Principal() + " in " + source + " has " + ChainBuilder.ML_DSA_IN_TLS);
+        }
         PemKey key = keys.keyOf(leaf.getPublicKey()).orElseThrow(() -> mismatch(chain, source, keys));
         if (TlsKeyKind.of(leaf.getPublicKey()) == TlsKeyKind.UNKNOWN) {
             throw new IllegalArgumentException("the key of " + leaf.getSubjectX500Principal() + " in " + source

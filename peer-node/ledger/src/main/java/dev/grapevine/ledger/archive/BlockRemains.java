@@ -65,8 +65,8 @@ public record BlockRemains(ByteString boundaries, BlockMetadata metadata) {
      */
     public static Block restore(Block archived, Optional<BlockRemains> own) throws IOException {
         boolean hasItsBoundaries = own.map(remains -> remains.boundaries().equals(boundariesOf(archived)))
-                .orElseGet(() ->
-                        TransactionScan.check(archived.getData().getDataList()).isEmpty());
+                .orElseGet(() -> TransactionScan.checkStored(archived.getData().getDataList())
+                        .isEmpty());
         if (!hasItsBoundaries || !archived.getHeader().getDataHash().equals(BlockHash.ofData(archived))) {
             throw new IOException("the data of block " + archived.getHeader().getNumber() + " has changed");
         }

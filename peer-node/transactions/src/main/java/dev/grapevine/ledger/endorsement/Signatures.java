@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.base.cache.CacheBudget;
 import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.config.Msps;
+import dev.grapevine.crypto.msp.ForeignIdentity;
+import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
@@ -35,8 +37,14 @@ public final class Signatures {
 
     private final Msps msps;
 
-    /** The signers by their serialised identities; empty for an identity that was refused. */
-    private final DigestCache<Optional<Signer>> cache;
+    /** The findings by serialised identity. */
+    private final DigestCache<Known> cache;
+
+    /**
+     * @param signer empty if the identity was refused
+     * @param dependsOnRelease for a certificate. An Idemix identity is asked anew with each signature
+     */
+    private record Known(Optional<Signer> signer, boolean dependsOnRelease) {}
 
     private record Claim(Signer signer, BooleanSupplier isGood) {}
 
@@ -85,8 +93,25 @@ public final class Signatures {
         };
     }
 
-    /** Explains why a signature is not {@linkplain #isByMember by a member}. */
+    /**
+     * Whether two releases of Fabric may judge this signer or its signature differently. It costs one hash of a known certificate, and uses
+     * the cached results of an Idemix identity.
+     */
+    public boolean dependsOnRelease(SignedData signed) {
+        return msps.isIdemix(signed.identity())
+                ? msps.dependOnRelease(signed)
+                : known(signed.identity()).dependsOnRelease();
+    }
+
+    /**
+     * Explains why a signature is not {@linkplain #isByMember by a member}. The code is NOT_VALIDATED if the MSP has a foreign issuer, because a
+     * Go peer may accept the signature.
+     */
     public Reason whyNotByMember(SignedData signed) {
+        Optional<ForeignIdentity> foreign = msps.foreign(signed.identity());
+        if (foreign.isPresent() && !signed.signature().isEmpty()) {
+            return new Reason(TxValidationCode.NOT_VALIDATED, SignerText.undecidable("a creator", foreign.get()));
+        }
         return Wording.guarded(
                 TxValidationCode.BAD_CREATOR_SIGNATURE,
                 () -> signer(signed.identity())
@@ -109,13 +134,28 @@ public final class Signatures {
     }
 
     Optional<Signer> signer(ByteString serialized) {
-        Optional<Signer> known = cache.get(serialized);
+        return known(serialized).signer();
+    }
+
+    private Known known(ByteString serialized) {
+        Known known = cache.get(serialized);
         if (known != null) {
             return known;
         }
         Optional<Signer> signer = deserialize(serialized);
-        signer.ifPresentOrElse(read -> read.cacheIn(cache, serialized), () -> cache.put(serialized, signer, 0));
-        return signer;
+        if (signer.isEmpty()) {
+            known = new Known(
+                    signer,
+                    !msps.isIdemix(serialized)
+                            && msps.dependOnRelease(new SignedData(serialized, ByteString.EMPTY, ByteString.EMPTY)));
+            cache.put(serialized, known, 0);
+        } else if (signer.get().identity() instanceof Identity certificate) {
+            known = new Known(signer, certificate.dependsOnRelease());
+            certificate.cacheIn(cache, serialized, known);
+        } else {
+            known = new Known(signer, false);
+        }
+        return known;
     }
 
     private Optional<Signer> deserialize(ByteString serialized) {
@@ -129,6 +169,10 @@ public final class Signatures {
                 .setMspidBytes(organisation)
                 .setIdBytes(identity.bytes(SerializedIdentity.ID_BYTES_FIELD_NUMBER))
                 .build();
-        return msps.deserializeAny(known.toByteString()).accepted().map(Signer::new);
+        ByteString rewritten = known.toByteString();
+        return msps.deserializeAny(rewritten)
+                .accepted()
+                .or(() -> msps.foreign(rewritten))
+                .map(Signer::new);
     }
 }

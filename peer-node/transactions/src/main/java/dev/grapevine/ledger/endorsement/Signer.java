@@ -2,12 +2,14 @@ package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
-import dev.grapevine.base.cache.DigestCache;
+import dev.grapevine.crypto.msp.ForeignIdentity;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
+import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.proto.Rejection;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
@@ -34,13 +36,6 @@ public final class Signer implements Signatory {
         return digest;
     }
 
-    /** Caches this signer for a serialised identity, if it has a certificate that is not too large. */
-    void cacheIn(DigestCache<Optional<Signer>> cache, ByteString serialized) {
-        if (identity instanceof Identity certificate) {
-            certificate.cacheIn(cache, serialized, Optional.of(this));
-        }
-    }
-
     MspIdentity identity() {
         return identity;
     }
@@ -50,17 +45,25 @@ public final class Signer implements Signatory {
         return identity.validate().isEmpty();
     }
 
+    /** A foreign identity is assumed to have signed, so that a policy that needs it stops in {@link #satisfies}. */
     boolean hasSigned(SignedData signed) {
-        return identity.verify(signed.signature(), signed.data());
+        return identity instanceof ForeignIdentity || identity.verify(signed.signature(), signed.data());
     }
 
     BooleanSupplier hasSigned(SignedData signed, SignatureBatch batch) {
-        return identity.verifyIn(batch, signed.signature(), signed.data());
+        return identity instanceof ForeignIdentity
+                ? () -> true
+                : identity.verifyIn(batch, signed.signature(), signed.data());
     }
 
+    /** @throws UndecidableException if only a check of a foreign identity could tell */
     @Override
     public boolean satisfies(MSPPrincipal principal) {
-        return identity.satisfies(principal).isEmpty();
+        Optional<Rejection> refusal = identity.satisfies(principal);
+        if (identity instanceof ForeignIdentity foreign && refusal.equals(foreign.validate())) {
+            throw new UndecidableException(SignerText.undecidable("an endorser", foreign));
+        }
+        return refusal.isEmpty();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.msp.ForeignIdentity;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.ledger.reason.ClientText;
@@ -21,6 +22,11 @@ final class SignerText {
                 : "an Idemix identity";
         return name + " of "
                 + ClientText.name(ByteString.copyFromUtf8(identity.mspId().name()));
+    }
+
+    static String undecidable(String who, ForeignIdentity identity) {
+        return identity.why().detail() + ". A transaction has " + who
+                + " of that MSP; use a Go peer for this channel, or join it from a later snapshot";
     }
 
     static String of(Rejection fault) {
