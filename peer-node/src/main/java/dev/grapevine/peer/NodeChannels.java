@@ -3,8 +3,6 @@ package dev.grapevine.peer;
 import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.release.AnyRelease;
-import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
@@ -165,10 +163,7 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
 
     /** Without a named release, the channel's first disputed transaction asks for one. */
     private Verdict<ChannelConfig> configuration(Block genesis) {
-        return AnyRelease.read(
-                        FabricRules.NEWEST,
-                        rules -> ChannelConfig.ofBlock(
-                                genesis, options.nodeOptions().provider(), rules))
+        return ChannelConfig.ofBlock(genesis, options.nodeOptions().provider())
                 .then(config -> config.under(
                         wiring.validation().releases().named(config.channel()).orElse(config.rules())));
     }

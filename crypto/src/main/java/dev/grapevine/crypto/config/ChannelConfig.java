@@ -8,6 +8,7 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignatureSet;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.release.AnyRelease;
 import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.wire.GoProtobuf;
@@ -68,9 +69,9 @@ public record ChannelConfig(
                 .then(found -> of(found.channel(), found.envelope().getConfig(), provider, rules));
     }
 
-    /** Reads a block's configuration as the newest release of Fabric does. */
+    /** Reads a block's configuration as the newest release of Fabric does that accepts it. */
     public static Verdict<ChannelConfig> ofBlock(Block block, SignatureProvider provider) {
-        return ofBlock(block, provider, FabricRules.NEWEST);
+        return AnyRelease.read(FabricRules.NEWEST, rules -> ofBlock(block, provider, rules));
     }
 
     /** As {@link #ofBlock}, but returns this instance instead of an equal one, which would take as much time and memory again. */
@@ -102,9 +103,9 @@ public record ChannelConfig(
         return Verdict.of(() -> new ConfigReader(provider, rules).read(channel, config));
     }
 
-    /** Reads a configuration as the newest release of Fabric does. */
+    /** Reads a configuration as the newest release of Fabric does that accepts it. */
     public static Verdict<ChannelConfig> of(ChannelId channel, Config config, SignatureProvider provider) {
-        return of(channel, config, provider, FabricRules.NEWEST);
+        return AnyRelease.read(FabricRules.NEWEST, rules -> of(channel, config, provider, rules));
     }
 
     /** Returns this configuration as another release of Fabric reads it. */

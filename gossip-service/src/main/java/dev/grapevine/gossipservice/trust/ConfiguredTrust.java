@@ -117,7 +117,11 @@ public final class ConfiguredTrust implements ChannelTrust {
             // The configuration was put in force before, and the caller missed the answer.
             return Verdict.accepted(ConfiguredSettings.of(current.get(), configBlock.number()));
         }
-        return current.get().next(configBlock.block()).map(next -> enforce(next, configBlock.number()));
+        // The orderers may run an older release. A peer's validation decides for itself whether the channel goes on.
+        FabricRules preferred = current.get().rules();
+        return AnyRelease.read(
+                        preferred, rules -> current.get().under(rules).then(config -> config.next(configBlock.block())))
+                .map(next -> enforce(next.under(preferred).accepted().orElse(next), configBlock.number()));
     }
 
     private ChannelSettings enforce(ChannelConfig config, long block) {

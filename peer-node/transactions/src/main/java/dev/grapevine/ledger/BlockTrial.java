@@ -1,6 +1,7 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.TransactionScan;
 import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.BlockValidator.Decision;
 import dev.grapevine.ledger.definition.Definitions;
@@ -92,15 +93,20 @@ final class BlockTrial {
             Definitions definitions,
             EndorsementPolicies policies) {
         if (hasConfiguration) {
-            under.requireAdmissible(block);
+            // The intake has checked this too, but perhaps under other rules.
+            TransactionScan.checkConfiguration(
+                            block.getData().getDataList(), under.config().rules())
+                    .ifPresent(why -> {
+                        throw new UndecidableException(why.detail());
+                    });
         }
         BlockPass pass = new BlockPass(
                 block.getHeader().getNumber(), store, database, under.config().rules(), definitions, policies);
         ChannelRules next = under;
         for (int index = 0; index < examined.size(); index++) {
-            long differences = 0;
+            long differences = policies.differencesMet();
             next = pass.decide(examined.get(index), next);
-            if (examined.get(index).dependsOnRelease()) {
+            if (examined.get(index).dependsOnRelease() || policies.differencesMet() != differences) {
                 doubtful.set(index);
             }
         }

@@ -2,7 +2,6 @@ package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.TransactionScan;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.release.AnyRelease;
@@ -53,7 +52,7 @@ public final class ChannelRules {
         this.config = config;
         this.channel = ByteString.copyFromUtf8(config.channel().name());
         this.signatures = new Signatures(config.msps());
-        this.dependsOnRelease = false;
+        this.dependsOnRelease = config.dependsOnRelease();
     }
 
     Signatures signatures() {
@@ -75,19 +74,6 @@ public final class ChannelRules {
                 ? Verdict.accepted(this)
                 : others.computeIfAbsent(
                         release, absent -> config.under(release).map(ChannelRules::new));
-    }
-
-    /**
-     * Checks a block with a configuration. The intake has done that too, but perhaps under other rules.
-     *
-     * @throws UndecidableException if this release refuses the block
-     */
-    void requireAdmissible(Block block) {
-        if (config.rules().has(FabricRules.Change.LONE_CONFIGURATION)) {
-            TransactionScan.check(block.getData().getDataList()).ifPresent(why -> {
-                throw new UndecidableException(why.detail());
-            });
-        }
     }
 
     /**
@@ -232,7 +218,7 @@ public final class ChannelRules {
     private boolean dependsOnRelease(ParsedTransaction parsed) {
         SignedData submission = parsed.submission();
         Invocation invocation = parsed.invocation();
-        return (submission != null && false)
-                || (invocation != null && invocation.endorsements().stream().anyMatch(endorsement -> false));
+        return (submission != null && signatures.dependsOnRelease(submission))
+                || (invocation != null && invocation.endorsements().stream().anyMatch(signatures::dependsOnRelease));
     }
 }

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger;
 
-import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.crypto.TransactionScan;
+import dev.grapevine.crypto.release.FabricRules;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /**
@@ -15,12 +15,11 @@ public record ExaminedBlock(Block block, ChannelRules rules, List<ExaminedTransa
         return block.getHeader().getNumber();
     }
 
-    /** Whether any entry claims to be a configuration, even a malformed one. */
+    /** Whether a release may refuse the block, or decide it differently, because of a configuration in it. */
     boolean hasConfiguration() {
-        return IntStream.range(0, transactions.size())
-                .filter(index -> transactions.get(index).invocation() == null)
-                .anyMatch(index -> TransactionHeader.of(block.getData().getData(index))
-                        .filter(TransactionHeader::isChannelConfiguration)
-                        .isPresent());
+        return transactions.stream().anyMatch(transaction -> transaction.invocation() == null)
+                && (transactions.stream().anyMatch(transaction -> transaction.configuration() != null)
+                        || TransactionScan.checkConfiguration(block.getData().getDataList(), FabricRules.NEWEST)
+                                .isPresent());
     }
 }

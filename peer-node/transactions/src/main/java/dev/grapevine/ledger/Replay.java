@@ -1,7 +1,6 @@
 package dev.grapevine.ledger;
 
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.release.AnyRelease;
 import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.release.FabricRules;
@@ -86,7 +85,7 @@ public final class Replay {
     }
 
     private ChannelConfig genesis(Block first) {
-        return AnyRelease.read(FabricRules.NEWEST, rules -> ChannelConfig.ofBlock(first, provider, rules))
+        return ChannelConfig.ofBlock(first, provider)
                 .accepted()
                 .orElseThrow(
                         () -> new IllegalArgumentException("the first block is not the genesis block of a channel"));

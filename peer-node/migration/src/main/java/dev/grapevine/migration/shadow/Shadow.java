@@ -5,7 +5,6 @@ import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.base.settings.PrivateDataKeys;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.release.AnyRelease;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -296,8 +295,7 @@ public final class Shadow implements AutoCloseable {
         try {
             if (!snapshots.createLedger(channel, ledgers, validation, limits)) {
                 Block genesis = genesis(blocks);
-                Verdict<ChannelConfig> config = AnyRelease.read(
-                        validation.rules(channel), rules -> ChannelConfig.ofBlock(genesis, provider, rules));
+                Verdict<ChannelConfig> config = ChannelConfig.ofBlock(genesis, provider);
                 if (!config.isAccepted()) {
                     throw new BrokenChainException("Grapevine does not support the configuration in the genesis block: "
                             + config.rejection().detail());

@@ -3,8 +3,6 @@ package dev.grapevine.ledger.snapshot;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.release.AnyRelease;
-import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.form.UndecidableException;
@@ -20,7 +18,6 @@ import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.hyperledger.fabric.protos.common.Config;
 
 /** Fills an empty store with a snapshot, a part at a time. */
 public final class SnapshotLoader {
@@ -77,10 +74,10 @@ public final class SnapshotLoader {
             throw new InvalidSnapshotException("the snapshot holds no configuration of the channel");
         }
         try {
-            Config message = ChannelConfig.parseEnvelope(stored.value()).getConfig();
-            Verdict<ChannelConfig> config = AnyRelease.read(
-                    FabricRules.NEWEST,
-                    rules -> ChannelConfig.of(snapshot.metadata().channel(), message, provider, rules));
+            Verdict<ChannelConfig> config = ChannelConfig.of(
+                    snapshot.metadata().channel(),
+                    ChannelConfig.parseEnvelope(stored.value()).getConfig(),
+                    provider);
             if (!config.isAccepted()) {
                 throw new InvalidSnapshotException(
                         "the configuration in the snapshot is refused: " + config.rejection());
