@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Longs;
 import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.commit.RuleHistory;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
@@ -101,6 +103,17 @@ class RestoredPeerTest {
         assertWaits("rolled_back", "was rolled back or restored: it has 2 of 3 blocks");
 
         assertCatchesUp();
+    }
+
+    @Test
+    void theBlocksAfterTheBackupKeepTheRulesThatTheReplacedLedgerGaveThem() throws IOException {
+        network.start(offline.with("ledger.fabricRelease", "3.1.6")).close();
+
+        restore();
+
+        RuleHistory rules = RuleHistory.of(LedgerFile.DATABASE.in(data, CHANNEL));
+        assertThat(rules.at(2)).contains(FabricRules.V3_1_5);
+        assertThat(rules.at(3)).contains(FabricRules.V3_1_6);
     }
 
     @Test

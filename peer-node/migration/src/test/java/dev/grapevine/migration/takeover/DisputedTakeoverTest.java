@@ -54,13 +54,11 @@ class DisputedTakeoverTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "2.5.17", "3.1.6"})
     void aShadowListsTheDisputedTransactionsWithTheGoPeersCodes(String release) throws Exception {
+        Differences differences = new Differences(directory.resolve("differences"));
         try (LedgerDirectory ledgers = LedgerDirectory.open(directory.resolve("ledgers"), Meters.NONE)) {
             ledgers.create(CHANNEL, BLOCKS.getFirst().toByteString());
-            try (ShadowLedger shadow = ShadowLedger.open(
-                    CHANNEL,
-                    ledgers.database(CHANNEL),
-                    settings(release),
-                    new Differences(directory.resolve("differences")))) {
+            try (ShadowLedger shadow =
+                    ShadowLedger.open(CHANNEL, ledgers.database(CHANNEL), settings(release), differences)) {
                 for (Block block : BLOCKS.subList(1, BLOCKS.size())) {
                     shadow.add(block);
                 }
@@ -70,7 +68,10 @@ class DisputedTakeoverTest {
                 assertThat(shadow.tally().getDisputes(0))
                         .startsWith("transaction 4:0")
                         .endsWith("The Go peer has stored ENDORSEMENT_POLICY_FAILURE");
-                assertThat(shadow.tally().getDifferentBlocks()).isZero();
+                assertThat(differences.first(100))
+                        .as("no orderer has signed the recorded blocks, and nothing else differs")
+                        .flatMap(Differences.InBlock::texts)
+                        .allMatch(text -> text.contains("refuses the orderers' signatures"));
             }
         }
     }

@@ -123,6 +123,15 @@ public sealed interface PeerAdmin permits LocalAdmin {
         return resultOf(LedgerOperation.newBuilder().setRebuild(request), Progress.NONE, scheduled -> null);
     }
 
+    /** As {@link #rebuild}, but the blocks from {@code from} on get the rules that {@code ledger.fabricRelease} names now, which may change their codes. */
+    default CompletableFuture<Void> rebuildUnderRelease(ChannelId channel, long from) {
+        RebuildLedger.Builder request = RebuildLedger.newBuilder()
+                .setChannel(channel.name())
+                .setFrom(from)
+                .setApplyRelease(true);
+        return resultOf(LedgerOperation.newBuilder().setRebuild(request), Progress.NONE, scheduled -> null);
+    }
+
     /**
      * Takes a snapshot in Fabric's format at the last committed block, and returns its directory once it is written.
      * This is refused during a rebuild, and on a forked peer.
