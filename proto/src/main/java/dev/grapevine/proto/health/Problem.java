@@ -205,7 +205,8 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "No orderer serves this peer, and no other peer of its organisation announces a stream.",
-            "Fix the reported causes; the peer keeps retrying. If the orderers have moved, set peer.deliveryclient.addressOverrides."),
+            "Fix the reported causes; the peer keeps retrying. If the orderers have moved, set peer.deliveryclient.addressOverrides."
+                    + " If SERVICE_UNAVAILABLE lasts although they have a leader, raise their General.Limits.Concurrency.DeliverService."),
     ORDERER_LOST(
             WARNING,
             Effect.READY,

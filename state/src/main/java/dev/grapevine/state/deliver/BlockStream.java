@@ -10,6 +10,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,6 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     static final Duration LONGEST_HOLD = Duration.ofSeconds(60);
 
     private final ChannelId channel;
-    private final OrdererEndpoint endpoint;
     private final StreamWindow window;
     private final Owner owner;
     private final Scheduler scheduler;
@@ -51,29 +51,29 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     }
 
     /**
+     * @param opening gives the stream whose next block is {@code first}
      * @param first number of the first block wanted
      * @param previousHash header hash of the block before it; empty if it is not known
      */
     BlockStream(
             ChannelId channel,
             DeliverContext context,
-            OrdererEndpoint endpoint,
+            Function<OrdererStream.Listener, SignedStream> opening,
             BlockSink sink,
             long first,
             ByteString previousHash,
             Owner owner) {
         this.channel = channel;
-        this.endpoint = endpoint;
         this.window = new StreamWindow(context, sink, first, previousHash, this);
         this.owner = owner;
         this.scheduler = context.scheduler();
         this.sink = sink;
         this.holding = new Alarm(context.scheduler());
-        this.stream = new SignedStream(context, endpoint, SeekRequest.blocks(channel, first), this);
+        this.stream = opening.apply(this);
     }
 
     OrdererEndpoint endpoint() {
-        return endpoint;
+        return stream.endpoint();
     }
 
     /** Number of the block that it is to bring next. */

@@ -7,10 +7,12 @@ import dev.grapevine.base.time.PeriodicTasks;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.state.OrdererEndpoint;
+import dev.grapevine.state.OrdererStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,7 +90,7 @@ public final class DeliverClient {
         this.reach = new OrdererReach(
                 context, config.get(DeliveryKeys.CONN_TIMEOUT), () -> SeekRequest.headers(channel, sink.height()));
         this.check = new SourceCheck(channel, config, context.scheduler(), witnesses, censorship);
-        this.move = new OrdererMove(channel, context, choice, this::moveTo);
+        this.move = new OrdererMove(channel, context, choice, sink::next, this::moveTo);
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
     }
@@ -234,12 +236,18 @@ public final class DeliverClient {
         }
     }
 
-    private void moveTo(OrdererEndpoint nearer) {
+    private void moveTo(TrialStream nearer) {
         // The old orderer may just have fallen silent, which its stream has not shown yet.
         source().ifPresent(reach::doubt);
         disconnect();
         schedule.dialled(now());
-        open(nearer);
+        long first = sink.next();
+        if (nearer.brings(first)) {
+            begin(nearer.endpoint(), first, listener -> nearer.handOver(listener, first));
+        } else {
+            nearer.cancel();
+            open(nearer.endpoint());
+        }
     }
 
     private void attempt(OrdererEndpoint endpoint) {
@@ -253,12 +261,19 @@ public final class DeliverClient {
     }
 
     private void open(OrdererEndpoint endpoint) {
-        long next = sink.next();
+        long first = sink.next();
+        begin(
+                endpoint,
+                first,
+                listener -> new SignedStream(context, endpoint, SeekRequest.blocks(channel, first), listener));
+    }
+
+    private void begin(OrdererEndpoint endpoint, long next, Function<OrdererStream.Listener, SignedStream> opening) {
         ByteString previousHash = follows == next ? lastHash : ByteString.EMPTY;
         log.debug("Requesting blocks: orderer={} channel={} from={}", endpoint, channel, next);
         metrics.streaming(true);
 
-        session = new BlockStream(channel, context, endpoint, sink, next, previousHash, new StreamEvents(endpoint));
+        session = new BlockStream(channel, context, opening, sink, next, previousHash, new StreamEvents(endpoint));
         context.scheduler().attempt(this::compareWithOthers);
     }
 

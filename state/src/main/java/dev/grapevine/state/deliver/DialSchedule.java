@@ -5,6 +5,7 @@ import dev.grapevine.base.time.Backoff;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ final class DialSchedule {
     /** The longest wait otherwise, and while all orderers run but do not serve this peer. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
+    /** Orderers that run and are unavailable for longer than this are not holding an election, so frequent dials would only load them. */
+    private static final Duration LONGEST_ELECTION = Duration.ofSeconds(30);
+
     private static final double GROWTH = 1.2;
 
     /**
@@ -30,6 +34,7 @@ final class DialSchedule {
     private final DeliverConfig config;
     private final Backoff backoff;
     private @Nullable Long refusedSince;
+    private @Nullable Long respondingSince;
     private int refusalsReported;
     private int failures;
     private int responsesInARow;
@@ -84,7 +89,11 @@ final class DialSchedule {
         if (failures++ == 0) {
             failingSince = now;
         }
-        responsesInARow = failure.isResponse() ? responsesInARow + 1 : 0;
+        boolean isUnavailable = failure.kind() == Failure.Kind.UNAVAILABLE;
+        long since = Objects.requireNonNullElse(respondingSince, now);
+        respondingSince = failure.isResponse() || isUnavailable ? since : null;
+        boolean isDecision = failure.isResponse() || (isUnavailable && now - since >= LONGEST_ELECTION.toNanos());
+        responsesInARow = isDecision ? responsesInARow + 1 : 0;
     }
 
     /** Whether several attempts have failed, and the last one has not even reached an orderer. */
@@ -148,6 +157,7 @@ final class DialSchedule {
     void reset() {
         failures = 0;
         refusedSince = null;
+        respondingSince = null;
         responsesInARow = 0;
     }
 }

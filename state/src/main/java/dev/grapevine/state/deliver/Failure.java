@@ -7,8 +7,10 @@ import org.hyperledger.fabric.protos.common.Status;
 /** Why a stream ended. */
 record Failure(Kind kind, Rejection why) {
     enum Kind {
-        /** It could not be reached, was unavailable or went away. */
+        /** It could not be reached, or went away. */
         TROUBLE,
+        /** It runs, but has no leader or no room for another stream. Only the duration tells which. */
+        UNAVAILABLE,
         /** The stream has ended within a block. */
         BROKEN_OFF,
         /** It runs, but lacks the channel or the block, or does not accept the request. */
@@ -28,7 +30,7 @@ record Failure(Kind kind, Rejection why) {
 
     /** Whether the orderer runs and has decided against serving us. */
     boolean isResponse() {
-        return kind != Kind.TROUBLE && kind != Kind.BROKEN_OFF;
+        return kind != Kind.TROUBLE && kind != Kind.UNAVAILABLE && kind != Kind.BROKEN_OFF;
     }
 
     /** On a busy channel, a silent orderer is left for withholding blocks before its stream times out. */
@@ -54,14 +56,25 @@ record Failure(Kind kind, Rejection why) {
 
     /** The ordering node has answered with a status instead of a block. */
     static Failure status(Status status, ChannelId channel) {
-        boolean refused = status == Status.FORBIDDEN;
-        String cause = refused
-                ? "; this peer's certificate is not valid there, or the ordering service is in maintenance mode"
-                : status == Status.BAD_REQUEST ? "; the clock of either side may be wrong, or a proxy ends TLS" : "";
-        Rejection why = new Rejection(
-                "status-" + status.getNumber(),
-                "the orderer responded with " + status + " for channel " + channel + cause);
-        Kind other = status == Status.NOT_FOUND || status == Status.BAD_REQUEST ? Kind.DECLINED : Kind.TROUBLE;
-        return new Failure(refused ? Kind.REFUSAL : other, why);
+        Kind kind = switch (status) {
+            case FORBIDDEN -> Kind.REFUSAL;
+            case NOT_FOUND, BAD_REQUEST -> Kind.DECLINED;
+            case SERVICE_UNAVAILABLE -> Kind.UNAVAILABLE;
+            default -> Kind.TROUBLE;
+        };
+        String cause = switch (status) {
+            case FORBIDDEN ->
+                "; this peer's certificate is not valid there, or the ordering service is in maintenance mode";
+            case BAD_REQUEST -> "; the clock of either side may be wrong, or a proxy ends TLS";
+            case SERVICE_UNAVAILABLE ->
+                "; it has no leader, or has reached its limit of block streams"
+                        + " (General.Limits.Concurrency.DeliverService, by default 100)";
+            default -> "";
+        };
+        return new Failure(
+                kind,
+                new Rejection(
+                        "status-" + status.getNumber(),
+                        "the orderer responded with " + status + " for channel " + channel + cause));
     }
 }

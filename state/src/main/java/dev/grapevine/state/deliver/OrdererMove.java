@@ -8,12 +8,15 @@ import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Moves a working stream from a far orderer to a near one. While the stream's orderer is local, no other one is dialled and no timer runs. A near
- * orderer may respond to measurements and still not serve the channel, so each move doubles the pause before the next. On the loop only.
+ * orderer may respond to measurements and still not serve the channel, so the working stream stays until a {@link TrialStream} is served, and each
+ * attempt doubles the pause before the next. On the loop only.
  */
 final class OrdererMove {
     private static final Logger log = LoggerFactory.getLogger(OrdererMove.class);
@@ -26,17 +29,27 @@ final class OrdererMove {
     private static final Duration SETTLED = Duration.ofHours(1);
 
     private final ChannelId channel;
+    private final DeliverContext context;
     private final Scheduler scheduler;
     private final OrdererDistances distances;
     private final OrdererChoice choice;
-    private final Consumer<OrdererEndpoint> move;
+    private final LongSupplier nextBlock;
+    private final Consumer<TrialStream> move;
     private final Alarm next;
+    private @Nullable TrialStream trial;
     private boolean isWatching;
     private int moves;
     private long movedAt;
 
-    /** @param move replaces the stream with one from the given orderer */
-    OrdererMove(ChannelId channel, DeliverContext context, OrdererChoice choice, Consumer<OrdererEndpoint> move) {
+    /** @param move replaces the stream with the given one */
+    OrdererMove(
+            ChannelId channel,
+            DeliverContext context,
+            OrdererChoice choice,
+            LongSupplier nextBlock,
+            Consumer<TrialStream> move) {
+        this.context = context;
+        this.nextBlock = nextBlock;
         this.channel = channel;
         this.scheduler = context.scheduler();
         this.distances = context.distances();
@@ -56,9 +69,19 @@ final class OrdererMove {
     void stop() {
         isWatching = false;
         next.cancel();
+        endTrial();
+    }
+
+    private void endTrial() {
+        if (trial != null) {
+            trial.cancel();
+            trial = null;
+        }
     }
 
     private void look(OrdererEndpoint source, List<OrdererEndpoint> orderers) {
+        // An orderer that has not responded for a whole period is not near.
+        endTrial();
         if (distances.isLocal(source)) {
             return;
         }
@@ -90,13 +113,41 @@ final class OrdererMove {
         OrdererEndpoint target = near.get(scheduler.random().nextInt(near.size()));
         moves = now - movedAt < SETTLED.toNanos() ? moves + 1 : 1;
         movedAt = now;
+        trial = new TrialStream(
+                channel,
+                context,
+                target,
+                nextBlock.getAsLong(),
+                served -> change(source, served),
+                failure -> stay(target, failure));
+    }
+
+    private void change(OrdererEndpoint source, TrialStream served) {
+        trial = null;
         log.info(
-                "Changing to a nearer orderer: channel={} from={} ({}) to={} ({} ms)",
+                "Changing to a nearer orderer: channel={} from={} ({}) to={} ({})",
                 channel,
                 source,
-                distances.of(source).map(time -> time.toMillis() + " ms").orElse("not measured"),
+                roundTrip(source),
+                served.endpoint(),
+                roundTrip(served.endpoint()));
+        move.accept(served);
+    }
+
+    private String roundTrip(OrdererEndpoint orderer) {
+        return distances.of(orderer).map(time -> time.toMillis() + " ms").orElse("not measured");
+    }
+
+    private void stay(OrdererEndpoint target, Failure failure) {
+        trial = null;
+        log.info(
+                "A nearer orderer does not serve the channel: channel={} orderer={} reason={}",
+                channel,
                 target,
-                distances.of(target).orElseThrow().toMillis());
-        move.accept(target);
+                failure.why());
+        // An orderer without room for this channel is still near for the others.
+        if (failure.kind() == Failure.Kind.TROUBLE) {
+            distances.streamFailed(target);
+        }
     }
 }

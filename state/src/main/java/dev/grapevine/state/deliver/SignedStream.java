@@ -28,6 +28,10 @@ public final class SignedStream {
         context.dials().begin(endpoint, this);
     }
 
+    OrdererEndpoint endpoint() {
+        return endpoint;
+    }
+
     /** Dials after a wait for another stream's result. */
     void resume() {
         if (cancelled) {

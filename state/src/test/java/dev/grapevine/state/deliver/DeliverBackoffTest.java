@@ -119,4 +119,23 @@ class DeliverBackoffTest extends DeliverFixture {
 
         assertThat(changes).containsExactly(true, false);
     }
+
+    @Test
+    void orderersWithoutRoomAreDialledOftenOnlyForAsLongAsAnElectionTakes() {
+        client.setUrgent(true);
+        everyOrderer(ScriptedOrderers.closing("connection refused"));
+        client.start();
+        runFor(600);
+        everyOrderer(stream -> stream.tell(listener -> listener.onStatus(Status.SERVICE_UNAVAILABLE)));
+        orderers.streams.clear();
+
+        runFor(25);
+        assertThat(orderers.streams).hasSizeGreaterThan(40);
+
+        runFor(10);
+        orderers.streams.clear();
+        runFor(600);
+        assertThat(orderers.streams).hasSizeBetween(20, 60);
+        assertThat(client.reach().failures()).contains("General.Limits.Concurrency.DeliverService");
+    }
 }

@@ -109,7 +109,7 @@ class NearOrdererTest extends DeliverFixture {
     void aFailoverGoesToAnotherNearOrdererAtOnce() {
         place(1, 2, 60, 70);
         List<DeliverClient> channels = startChannels(30);
-        runFor(2);
+        runFor(3);
         int before = orderers.streams.size();
 
         orderers.streams.forEach(closing("connection reset")::serve);
@@ -217,6 +217,62 @@ class NearOrdererTest extends DeliverFixture {
 
         assertThat(sourceOf(client)).isEqualTo("b:2");
         assertThat(streamsFrom("a:1")).isBetween(6L, 13L);
+    }
+
+    @Test
+    void aWorkingStreamIsKeptWhileTheNearOrdererHasNoRoomForIt() {
+        place(1, 60);
+        orderers.script("a:1", stream -> {
+            stream.tell(OrdererStream.Listener::onReached);
+            stream.tell(listener -> listener.onStatus(Status.SERVICE_UNAVAILABLE));
+        });
+        client.start();
+        runFor(3600);
+
+        assertThat(streamsFrom("a:1")).isGreaterThan(3);
+        assertThat(streamsFrom("b:2")).isOne();
+        assertThat(orderers.open()).isOne();
+
+        long refused = streamsFrom("a:1");
+        orderers.script("a:1", RESPONDING);
+        runFor(700);
+        assertThat(sourceOf(client)).isEqualTo("a:1");
+        assertThat(streamsFrom("a:1")).isEqualTo(refused + 1);
+        assertThat(orderers.open()).isOne();
+    }
+
+    @Test
+    void blocksThatTheOldStreamBringsDuringAMoveAreNotRepeated() {
+        place(1, 60);
+        failOverToAFullLine();
+        ScriptedOrderers.Stream far = orderers.streams.stream()
+                .filter(stream -> stream.endpoint.address().equals("b:2"))
+                .findFirst()
+                .orElseThrow();
+        orderers.script("a:1", near -> {
+            far.serveFrom(chain.subList(0, 5));
+            node.schedule(Duration.ofMillis(200), () -> near.serveFrom(chain));
+        });
+        orderers.roundTrips.put("a:1", () -> Optional.of(Duration.ofMillis(1)));
+        runFor(71);
+
+        assertThat(far.delivered).isEqualTo(5);
+        assertThat(sourceOf(client)).isEqualTo("a:1");
+        assertThat(sink.numbers()).isEqualTo(numbers(0, 40));
+    }
+
+    @Test
+    void aClientThatStopsDuringAMoveLeavesNoStream() {
+        place(1, 60);
+        failOverToAFullLine();
+        orderers.roundTrips.put("a:1", () -> Optional.of(Duration.ofMillis(1)));
+        assertThat(time.runUntil(() -> client.reach().isWorking() && orderers.open() == 2, Duration.ofMinutes(2)))
+                .isTrue();
+
+        client.stop();
+        runFor(60);
+
+        assertThat(orderers.open()).isZero();
     }
 
     @Test
