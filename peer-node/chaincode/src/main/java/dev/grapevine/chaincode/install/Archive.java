@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class Archive {
     private record Limits(int entries, long bytes, boolean skipsLinks) {}
 
-    /** The package itself has two files, and arrives in one gRPC message. */
-    private static final Limits PACKAGE = new Limits(10_000, 100L << 20, false);
+    /** The package itself has two files, and arrives in one gRPC message. Its size is limited as in Fabric. */
+    private static final Limits PACKAGE = new Limits(10_000, 256L << 20, false);
 
     /** The limits of {@code code.tar.gz} leave room for vendored Go modules and for {@code node_modules}. */
     private static final Limits CODE = new Limits(500_000, 2L << 30, false);
@@ -94,6 +94,15 @@ public final class Archive {
 
     /** The named files of a package, as far as it has them. They are unpacked anew whenever they are read. */
     static Map<String, Packed> ofPackage(Packed file, Set<String> names) throws IOException {
+        return parts(file, names, true);
+    }
+
+    /** As {@link #ofPackage}, but refuses a repeated file, since Go peers check its last copy and build from its first. */
+    static Map<String, Packed> ofNewPackage(Packed file, Set<String> names) throws IOException {
+        return parts(file, names, false);
+    }
+
+    private static Map<String, Packed> parts(Packed file, Set<String> names, boolean mayRepeat) throws IOException {
         Map<String, Packed> files = new HashMap<>();
         int[] count = {0};
         read(file, PACKAGE, (entry, content) -> {
@@ -101,6 +110,9 @@ public final class Archive {
             if (!entry.isDirectory() && names.contains(entry.getName())) {
                 if (entry.getSize() > 2L * file.size() + MAX_GROWTH) {
                     throw tooLarge(entry, "twice the archive's size for the files that the peer reads");
+                }
+                if (!mayRepeat && files.containsKey(entry.getName())) {
+                    throw new IOException("the package has " + entry.getName() + " more than once");
                 }
                 files.put(entry.getName(), new Packed(entry.getSize(), () -> openEntry(file, index)));
             }
@@ -162,16 +174,40 @@ public final class Archive {
      * checked. Files keep their modes, except that their owner can always read and write them and nobody else can write them.
      */
     public static void unpack(Packed code, Path directory) throws IOException {
+        unpack(code, directory, CODE.entries());
+    }
+
+    /** @param most files and directories to create, including the directories that a name only implies */
+    static void unpack(Packed code, Path directory, int most) throws IOException {
+        int[] created = {0};
         read(code, CODE, (entry, content) -> {
             Path target = directory.resolve(relativePath(entry.getName()));
-            if (entry.isDirectory()) {
-                Files.createDirectories(target);
-            } else {
-                Files.createDirectories(target.resolveSibling(""));
+            Path parent = entry.isDirectory() ? target : target.resolveSibling("");
+            created[0] += missingDirectories(directory, parent) + (entry.isDirectory() ? 0 : 1);
+            if (created[0] > most) {
+                throw tooLarge(entry, most + " files and directories");
+            }
+            Files.createDirectories(parent);
+            if (!entry.isDirectory()) {
                 Files.copy(content, target, StandardCopyOption.REPLACE_EXISTING);
                 Files.setPosixFilePermissions(target, permissions(entry.getMode()));
             }
         });
+    }
+
+    /** Looks from the top, so that a long name costs no more than the directories that exist. */
+    private static int missingDirectories(Path root, Path wanted) {
+        if (Files.isDirectory(wanted)) {
+            return 0;
+        }
+        Path existing = root;
+        for (Path name : root.relativize(wanted)) {
+            if (!Files.isDirectory(existing.resolve(name))) {
+                break;
+            }
+            existing = existing.resolve(name);
+        }
+        return wanted.getNameCount() - existing.getNameCount();
     }
 
     private static Path relativePath(String name) throws IOException {

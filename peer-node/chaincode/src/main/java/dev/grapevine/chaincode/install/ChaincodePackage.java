@@ -49,7 +49,7 @@ public record ChaincodePackage(
      */
     public static ChaincodePackage read(Archive.Packed file) {
         try {
-            Map<String, Archive.Packed> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
+            Map<String, Archive.Packed> files = Archive.ofNewPackage(file, Set.of(METADATA, CODE));
             ByteString metadata = Archive.load(METADATA, part(files, METADATA));
             // Go refuses a path that is no string, although only its Docker build reads the path.
             field(metadata, "path");

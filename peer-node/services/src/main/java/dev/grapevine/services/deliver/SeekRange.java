@@ -24,6 +24,9 @@ record SeekRange(long first, long last, boolean failIfNotReady) {
         if (!seek.hasStart() || !seek.hasStop()) {
             return Verdict.rejected("incomplete-seek", "a seek needs a start and a stop");
         }
+        if (seek.getStop().hasNextCommit() || seek.getStop().getTypeCase() == SeekPosition.TypeCase.TYPE_NOT_SET) {
+            return Verdict.rejected("unsupported-stop", "the stop must be the oldest block, the newest or a number");
+        }
         long first = start(seek.getStart(), begin, height);
         long last = stop(seek, first, height);
         boolean inverted = Long.compareUnsigned(last, first) < 0;
@@ -60,8 +63,7 @@ record SeekRange(long first, long last, boolean failIfNotReady) {
         return switch (seek.getStop().getTypeCase()) {
             case OLDEST -> first;
             case NEWEST -> seek.getStart().equals(seek.getStop()) ? first : height - 1;
-            case SPECIFIED -> seek.getStop().getSpecified().getNumber();
-            default -> 0;
+            default -> seek.getStop().getSpecified().getNumber();
         };
     }
 

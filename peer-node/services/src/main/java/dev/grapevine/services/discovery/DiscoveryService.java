@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.base.Printable;
 import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.wire.FieldSpan;
@@ -303,7 +304,7 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
             call.getCollectionNamesList().forEach(name -> fields.add("collection_names:\"" + name + "\""));
             calls.add((call.getNoPrivateReads() ? fields.add("no_private_reads:true") : fields).toString());
         }
-        return calls.toString();
+        return Printable.of(calls.toString());
     }
 
     private static QueryResult error(String content) {

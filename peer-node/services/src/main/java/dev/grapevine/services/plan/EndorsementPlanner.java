@@ -97,12 +97,16 @@ public final class EndorsementPlanner {
         }
     }
 
-    /** A policy that asks for nobody gives no endorser to turn to, so it has no plan. Groups are named by numbers, as in Fabric. */
+    /** If the policies ask for nobody, some peer must still run the transaction. Groups are named by numbers, as in Fabric. */
     private Optional<EndorsementPlan> search(List<Candidate> candidates, SearchBudget budget) {
         Groups groups = new Groups(candidates, budget);
         List<Layout> layouts = new Combinations(groups, budget).of(requirements.policies());
-        if (layouts.isEmpty() || layouts.get(0).equals(Layout.NOBODY)) {
+        if (layouts.isEmpty() || candidates.isEmpty()) {
             return Optional.empty();
+        }
+        if (layouts.get(0).equals(Layout.NOBODY)) {
+            return Optional.of(new EndorsementPlan(
+                    Map.of("G0", candidates.stream().map(Candidate::peer).toList()), List.of(Map.of("G0", 1))));
         }
         Map<Integer, String> names = new TreeMap<>();
         List<Map<String, Integer>> named = new ArrayList<>();

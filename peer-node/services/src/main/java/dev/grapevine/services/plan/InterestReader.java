@@ -2,6 +2,7 @@ package dev.grapevine.services.plan;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.base.Printable;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignaturePolicy;
@@ -122,8 +123,9 @@ final class InterestReader {
         }
     }
 
+    /** The detail quotes a client's names, which may have any length. */
     private static Optional<Rejection> fault(String reason, String detail) {
-        return Optional.of(new Rejection(reason, detail));
+        return Optional.of(new Rejection(reason, Printable.of(detail)));
     }
 
     private Verdict<List<Policy>> compile() {

@@ -2,6 +2,7 @@ package dev.grapevine.services.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.hyperledger.fabric.protos.orderer.SeekNewest;
 import org.hyperledger.fabric.protos.orderer.SeekNextCommit;
@@ -39,7 +40,15 @@ class SeekRangeTest {
     @Test
     void anyOtherStopBeforeTheStartNeverComes() {
         assertThat(range(NEXT, NEWEST)).isEqualTo(new SeekRange(7, NEVER, false));
-        assertThat(range(number(3), NEXT)).isEqualTo(new SeekRange(3, NEVER, false));
+    }
+
+    @Test
+    void theNextCommitAndAnEmptyPositionAreNoStops() {
+        for (SeekPosition stop : List.of(NEXT, SeekPosition.getDefaultInstance())) {
+            assertThat(SeekRange.of(seek(OLDEST, stop), 0, HEIGHT).isAccepted()).isFalse();
+            assertThat(SeekRange.of(seek(number(3), stop), 0, HEIGHT).isAccepted())
+                    .isFalse();
+        }
     }
 
     @Test

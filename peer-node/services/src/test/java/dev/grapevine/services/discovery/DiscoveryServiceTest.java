@@ -124,6 +124,27 @@ class DiscoveryServiceTest {
     }
 
     @Test
+    void anErrorRepeatsOnlyTheEndsOfALongInterest() throws IOException {
+        ledger.commit(20);
+        ChaincodeCall.Builder longName = ChaincodeCall.newBuilder().setName("x".repeat(250_000));
+        Query filtered = IN_CHANNEL.toBuilder()
+                .setPeerQuery(PeerMembershipQuery.newBuilder().setFilter(interest(longName)))
+                .build();
+        ChaincodeCall.Builder manyCollections = ChaincodeCall.newBuilder()
+                .setName("shop")
+                .addAllCollectionNames(Collections.nCopies(2000, "c".repeat(40)));
+
+        assertThat(ask(
+                        "reader",
+                        TLS_HASH,
+                        endorsers(interest(longName)),
+                        filtered,
+                        endorsers(interest(manyCollections))))
+                .extracting(result -> result.getError().getContent().length())
+                .allMatch(length -> length > 0 && length < 4200);
+    }
+
+    @Test
     void aPeerThatTellsClientsNoAddressIsNotOfferedAsEndorser() throws IOException {
         ledger.commit(20);
         Query filtered = IN_CHANNEL.toBuilder()

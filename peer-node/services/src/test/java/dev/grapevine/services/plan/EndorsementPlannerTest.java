@@ -8,6 +8,7 @@ import static dev.grapevine.ledger.Policies.memberOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -178,6 +179,24 @@ class EndorsementPlannerTest {
                         .detail())
                 .startsWith(
                         "requested to disregard chaincode lax's policy but key and collection policies are missing");
+    }
+
+    private static ChaincodeCall.Builder keyWithThreshold(int needed) {
+        return call("lax")
+                .addKeyPolicies(
+                        SignaturePolicy.outOf(needed, memberOf("Org2MSP").getIdentitiesList()));
+    }
+
+    @Test
+    void aPolicyThatAsksForNobodyIsEndorsedByAnyOnePeer() {
+        assertThat(plan(keyWithThreshold(0).setDisregardNamespacePolicy(true)).isAccepted())
+                .isFalse();
+        Peer one = running(PEER1, "lax 1");
+        running(PEER2, "lax 2");
+
+        assertThat(layouts(plan(keyWithThreshold(0).setDisregardNamespacePolicy(true))))
+                .containsExactly(List.of(List.of(one)));
+        assertThat(layouts(plan(keyWithThreshold(0)))).containsExactly(List.of(List.of(one)));
     }
 
     @Test
