@@ -94,7 +94,8 @@ record PeerServices(
                         new OwnCollection(
                                 self.mspId().name(),
                                 options.get(PrivateDataKeys.REQUIRED_PEER_COUNT),
-                                options.get(PrivateDataKeys.MAX_PEER_COUNT))),
+                                options.get(PrivateDataKeys.MAX_PEER_COUNT)),
+                        options.get(LedgerKeys.MAX_RW_SET_SIZE)),
                 new ChaincodeHost.Timeouts(
                         options.get(ChaincodeKeys.EXECUTE_TIMEOUT), options.get(ChaincodeKeys.STARTUP_TIMEOUT)),
                 new ChaincodeHost.Threads(
@@ -206,7 +207,8 @@ record PeerServices(
                 resources.services(),
                 new Connections.Tls(
                         tls.isPresent(), tls.map(secured -> secured.client().keyManager())),
-                connectionPolicy());
+                connectionPolicy(),
+                options.get(ConnectionKeys.MAX_RECV_MSG_SIZE));
         runtime.atEnd(connections::close);
         connections.onUnconnected(
                 address -> runtime.loop().execute(() -> node.discovery().needRoute(address)));

@@ -29,7 +29,12 @@ public final class ConnectionKeys {
 
     public static final Key<Integer> MAX_RECV_MSG_SIZE = SECTION.size("peer.maxRecvMsgSize", 100 << 20)
             .atLeast(65_535)
-            .different("Largest accepted message, in bytes. Fabric has no lower bound.");
+            .different("Largest accepted message, in bytes, on connections from and to clients, peers and orderers. "
+                    + "It must exceed the largest block. Fabric has no lower bound.");
+
+    public static final Key<Integer> MAX_CONCURRENT_STREAMS = SECTION.limit("peer.maxConcurrentStreams", 0)
+            .different("Most calls and streams at a time on one incoming connection. A client's further calls wait. "
+                    + "With 0, only [the other limits](limits.md#concurrent-calls) apply. Fabric's default is 2500.");
 
     public static final Key<Integer> INCOMPLETE_REQUEST_BYTES = SECTION.size(
                     "peer.limits.incompleteRequestBytes", 32 << 20)
@@ -52,6 +57,10 @@ public final class ConnectionKeys {
 
     static {
         SECTION.ignored("peer.maxSendMsgSize", "`peer.maxRecvMsgSize` limits sent gossip messages too.");
+        SECTION.ignored("peer.gossip.maxRecvBytesInFlight", "As `maxRecvBytesTotal`.");
+        SECTION.ignored(
+                "peer.gossip.maxRecvBytesTotal",
+                "The peer stops reading gossip while the [account](memory.md#the-memory-budget) `gossip_received` is full.");
         SECTION.ignored("peer.client.connTimeout", "Only for Fabric's CLI.");
     }
 

@@ -13,6 +13,11 @@ public final class LedgerKeys {
             .goPeerDefault("10000")
             .different("Most results of one chaincode query. Fabric's default is 10000.");
 
+    public static final Key<Integer> MAX_RW_SET_SIZE = SECTION.size("ledger.state.maxRWSetSize", 0)
+            .atLeast(0)
+            .different("Largest [read-write set](limits.md#chaincode-limits) of a proposal, in bytes. With 0, only "
+                    + "the account `chaincode` limits it. Fabric's default is 104857600.");
+
     public static final Key<String> STATE_DATABASE = SECTION.text("ledger.state.stateDatabase", "goleveldb")
             .trait(Key.Trait.PROTECTION)
             .different("Set it as on the channel's Go peers, because validation and reads depend on it. `CouchDB` "

@@ -23,7 +23,8 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** A gRPC connection and the identity that signs what goes over it. */
 public final class Connection implements AutoCloseable {
-    private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
+    /** A block has whatever size its channel allows, and a command has no {@code peer.maxRecvMsgSize}. */
+    private static final int MAX_MESSAGE_BYTES = Integer.MAX_VALUE;
 
     /** A gateway sends a contract's error in the trailers, several times over. This is Go's limit, whereas Java's default is 8 KiB. */
     private static final int MAX_METADATA_BYTES = 16 * 1024 * 1024;

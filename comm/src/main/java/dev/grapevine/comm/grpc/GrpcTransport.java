@@ -114,6 +114,7 @@ public final class GrpcTransport implements Transport {
         // Compression is off as in Fabric: a small compressed message could unfold to any size.
         builder.withChildOption(ChannelOption.ALLOCATOR, Buffers.ALL)
                 .maxInboundMessageSize(config.get(ConnectionKeys.MAX_RECV_MSG_SIZE))
+                .maxConcurrentCallsPerConnection(config.get(ConnectionKeys.MAX_CONCURRENT_STREAMS))
                 .keepAliveTime(config.get(ConnectionKeys.KEEPALIVE_INTERVAL).toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(config.get(ConnectionKeys.KEEPALIVE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(shortestPingInterval(config).toMillis(), TimeUnit.MILLISECONDS)

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.comm.Messages;
 import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
@@ -71,6 +72,22 @@ class FloodTest {
                                 .getSeqNum())
                         .isEqualTo(i);
             }
+        }
+    }
+
+    @Test
+    void isLimitedToTheConfiguredStreamsOfAConnection() throws Exception {
+        SettingValues settings = SettingValues.DEFAULTS.with(ConnectionKeys.MAX_CONCURRENT_STREAMS, 2);
+        try (NettyThreads threads = NettyThreads.create(1);
+                RealNode node = new RealNode("node", settings, null, threads);
+                RawHttp2 client = new RawHttp2(node.port())) {
+            client.awaitRoundTrip();
+            assertThat(client.maxStreams()).isEqualTo(2);
+
+            for (int i = 0; i < 3; i++) {
+                client.open("/gossip.Gossip/Ping");
+            }
+            assertThat(client.awaitEnd()).isTrue();
         }
     }
 

@@ -27,6 +27,7 @@ public final class RawHttp2 implements AutoCloseable {
     private static final int GOAWAY = 7;
     private static final int WINDOW_UPDATE = 8;
     private static final short HEADER_TABLE = 1;
+    private static final int MAX_STREAMS = 3;
     private static final int INITIAL_WINDOW = 4;
     private static final int END_STREAM = 1;
     private static final int ACK = 1;
@@ -39,6 +40,7 @@ public final class RawHttp2 implements AutoCloseable {
     private long connectionWindow = 65_535;
     private long streamWindow = 65_535;
     private long extraWindow;
+    private long maxStreams = Integer.MAX_VALUE;
     private int stream = -1;
     private int openSettings;
     private boolean ended;
@@ -269,6 +271,11 @@ public final class RawHttp2 implements AutoCloseable {
         return Math.min(connectionWindow, 65_535 + extraWindow);
     }
 
+    /** The streams that the server allows at a time. */
+    public long maxStreams() {
+        return maxStreams;
+    }
+
     /** Whether the server has ended the stream. */
     public boolean isEnded() {
         return ended;
@@ -319,6 +326,9 @@ public final class RawHttp2 implements AutoCloseable {
             return;
         }
         for (int at = 0; at < payload.length; at += 6) {
+            if (payload[at + 1] == MAX_STREAMS) {
+                maxStreams = number(payload, at + 2);
+            }
             if (payload[at + 1] == INITIAL_WINDOW) {
                 streamWindow -= extraWindow;
                 extraWindow = number(payload, at + 2) - 65_535;

@@ -3,6 +3,7 @@ package dev.grapevine.gossipservice.orderer;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.GoDuration;
 import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.base.time.Alarm;
 import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.comm.grpc.HealthCheck;
@@ -173,12 +174,15 @@ final class GrpcOrdererStream implements OrdererStream {
 
     private void closed(Status status) {
         Matcher tooLarge = TOO_LARGE.matcher(String.valueOf(status.getDescription()));
-        if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                && tooLarge.find()
-                && Long.parseLong(tooLarge.group(1)) == LargeArrays.ofProcess().limit()) {
-            listener.onTooLarge(Long.parseLong(tooLarge.group(2)));
+        String remedy = "";
+        if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED && tooLarge.find()) {
+            if (Long.parseLong(tooLarge.group(1)) == LargeArrays.ofProcess().limit()) {
+                listener.onTooLarge(Long.parseLong(tooLarge.group(2)));
+            } else {
+                remedy = "; raise " + ConnectionKeys.MAX_RECV_MSG_SIZE.name();
+            }
         }
-        end(endpoint + " closed the stream: " + Reasons.of(status));
+        end(endpoint + " closed the stream: " + Reasons.of(status) + remedy);
     }
 
     private void onFrame(ByteString response) {

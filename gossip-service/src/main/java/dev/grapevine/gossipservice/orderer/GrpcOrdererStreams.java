@@ -1,6 +1,7 @@
 package dev.grapevine.gossipservice.orderer;
 
 import dev.grapevine.base.large.LargeArrays;
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.base.settings.DeliveryKeys;
 import dev.grapevine.base.time.Alarm;
 import dev.grapevine.base.time.Scheduler;
@@ -24,9 +25,6 @@ import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 
 /** Opens Deliver streams over gRPC. Each has a connection of its own, as a stream lives for hours and ends with its connection. On the loop only. */
 public final class GrpcOrdererStreams implements OrdererStream.Source {
-    /** Largest message taken, in bytes; Fabric's. */
-    private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
-
     /** The bytes that an idle stream's orderer may send ahead of our reading. Each channel has such a stream, so they are few. */
     private static final int BASE_WINDOW = 128 << 10;
 
@@ -119,7 +117,8 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
                 .channelTo(
                         address, tls.enabled() ? tls.contextFor(endpoint) : null, network, Sender.ORDERER, BASE_WINDOW)
                 .directExecutor()
-                .maxInboundMessageSize((int)
-                        Math.min(MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit())));
+                .maxInboundMessageSize((int) Math.min(
+                        config.get(ConnectionKeys.MAX_RECV_MSG_SIZE),
+                        LargeArrays.ofProcess().limit())));
     }
 }

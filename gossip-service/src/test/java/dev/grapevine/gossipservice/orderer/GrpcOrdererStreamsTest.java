@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.base.settings.DeliveryKeys;
 import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.base.time.EventLoop;
@@ -40,6 +41,7 @@ class GrpcOrdererStreamsTest {
 
     private final CountDownLatch reached = new CountDownLatch(1);
     private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+    private SettingValues settings = SettingValues.DEFAULTS;
     private final BlockingQueue<String> dials = new LinkedBlockingQueue<>();
     private final EventLoop loop = new EventLoop("loop", Runnable::run, events::add);
     private final NettyThreads network = NettyThreads.create(1);
@@ -103,6 +105,22 @@ class GrpcOrdererStreamsTest {
         loop.execute(() -> new GrpcOrdererStreams(loop, network, OrdererTls.disabled(), config)
                 .measure(endpoint, result::complete));
         return result.join();
+    }
+
+    @Test
+    void theLargestBlockIsAsConfigured() throws Exception {
+        settings = settings.with(ConnectionKeys.MAX_RECV_MSG_SIZE, 100_000);
+        try (ScriptedBroadcastServer server = new ScriptedBroadcastServer(null)) {
+            open(OrdererTls.disabled(), server.endpoint());
+            Block.Builder large = Block.newBuilder();
+            large.getDataBuilder().addData(ByteString.copyFrom(new byte[100_000]));
+
+            server.accept()
+                    .client
+                    .onNext(DeliverResponse.newBuilder().setBlock(large).build());
+
+            assertThat(events.take()).asString().contains("exceeds maximum size 100000", "raise peer.maxRecvMsgSize");
+        }
     }
 
     @Test
@@ -242,7 +260,7 @@ class GrpcOrdererStreamsTest {
     }
 
     private OrdererStream open(OrdererTls tls, OrdererEndpoint endpoint, Duration timeout) {
-        DeliverConfig config = new DeliverConfig(SettingValues.DEFAULTS.with(DeliveryKeys.CONN_TIMEOUT, timeout));
+        DeliverConfig config = new DeliverConfig(settings.with(DeliveryKeys.CONN_TIMEOUT, timeout));
         GrpcOrdererStreams streams = new GrpcOrdererStreams(loop, network, tls, config);
         return CompletableFuture.supplyAsync(
                         () -> streams.open(endpoint, SEEK, new Recorder(), new Recorder()), loop::execute)

@@ -106,6 +106,10 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     /** @param bytes that all chaincodes together can make the peer hold */
     public OfflineEndorser(long bytes) {
+        this(bytes, 0);
+    }
+
+    public OfflineEndorser(long bytes, int maxSetSize) {
         memory = Quota.separate(Account.CHAINCODE, bytes);
         JoinedChannels channels = JoinedChannels.of(List.of(this));
         endorser = new Endorser(new EndorserPorts(
@@ -115,7 +119,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 id -> streams.get(id).ready(),
                 new IndexDeclarations(OWN, this),
                 lifecycle(this),
-                new Invocation.Limits(100_000, new OwnCollection(OWN, 0, 0)),
+                new Invocation.Limits(100_000, new OwnCollection(OWN, 0, 0), maxSetSize),
                 TIMEOUT,
                 over -> {
                     deadlines.add(over);

@@ -2,6 +2,7 @@ package dev.grapevine.peer.maintenance;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Printable;
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.base.settings.MembershipKeys;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
@@ -47,7 +48,6 @@ import org.jspecify.annotations.Nullable;
  * also serves a stopped peer. For one thread, which it blocks.
  */
 final class DeliveredBlocks implements BlockSupply, AutoCloseable {
-    private static final int MAX_MESSAGE_BYTES = 100 << 20;
     private static final long TIMEOUT_SECONDS = 30;
 
     private final LoadedOptions options;
@@ -153,7 +153,7 @@ final class DeliveredBlocks implements BlockSupply, AutoCloseable {
                                         Optional.of(tls.client().keyManager()),
                                         TlsTrust.ofPem(node.tlsRoots()).servers()))
                                 .orElse(null))
-                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .maxInboundMessageSize(options.get(ConnectionKeys.MAX_RECV_MSG_SIZE))
                 .build();
     }
 

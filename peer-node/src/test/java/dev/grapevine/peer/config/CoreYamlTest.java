@@ -80,6 +80,21 @@ class CoreYamlTest {
     }
 
     @Test
+    void knowsTheLimitsOfFabric316() throws Exception {
+        PeerConfiguration configuration = read(SMALLEST + """
+              maxConcurrentStreams: 2500
+              gossip: {maxRecvBytesInFlight: 262144000, maxRecvBytesTotal: 1048576000}
+            ledger:
+              state: {maxRWSetSize: 104857600}
+            """);
+
+        assertThat(configuration.settings().get(ConnectionKeys.MAX_CONCURRENT_STREAMS))
+                .isEqualTo(2500);
+        assertThat(configuration.settings().get(LedgerKeys.MAX_RW_SET_SIZE)).isEqualTo(104_857_600);
+        assertThat(configuration.unknownKeys()).isEmpty();
+    }
+
+    @Test
     void acceptsTheKeepaliveThatFabricOperatorSets() throws Exception {
         environment.put("CORE_PEER_KEEPALIVE_CLIENT_INTERVAL", "30s");
         environment.put("CORE_PEER_KEEPALIVE_MININTERVAL", "25s");

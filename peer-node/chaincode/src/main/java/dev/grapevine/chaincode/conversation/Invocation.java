@@ -36,8 +36,13 @@ public record Invocation(
      *
      * @param totalQueryLimit most results of a query
      * @param ownCollection where private data of this peer's organisation goes
+     * @param maxSetSize {@code ledger.state.maxRWSetSize}; 0 for no limit
      */
-    public record Limits(int totalQueryLimit, OwnCollection ownCollection) {}
+    public record Limits(int totalQueryLimit, OwnCollection ownCollection, int maxSetSize) {
+        public Limits(int totalQueryLimit, OwnCollection ownCollection) {
+            this(totalQueryLimit, ownCollection, 0);
+        }
+    }
 
     String channelName() {
         return channel.channel().name();

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.grapevine.chaincode.conversation.PrivateAccess.Use;
+import dev.grapevine.crypto.wire.GoProtobuf;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.ReadTurns;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -14,6 +15,7 @@ import dev.grapevine.proto.BoundedParser;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataEntry;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataWrite;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
@@ -22,6 +24,7 @@ import org.hyperledger.fabric.protos.peer.GetState;
 import org.hyperledger.fabric.protos.peer.GetStateMetadata;
 import org.hyperledger.fabric.protos.peer.GetStateMultiple;
 import org.hyperledger.fabric.protos.peer.GetStateMultipleResult;
+import org.hyperledger.fabric.protos.peer.MetaDataKeys;
 import org.hyperledger.fabric.protos.peer.PutState;
 import org.hyperledger.fabric.protos.peer.PutStateMetadata;
 import org.hyperledger.fabric.protos.peer.StateMetadata;
@@ -218,6 +221,9 @@ final class StateRequests implements AutoCloseable {
     }
 
     private ByteString putMetadata(String collection, ByteString key, StateMetadata metadata) {
+        if (metadata.getMetakey().equals(MetaDataKeys.VALIDATION_PARAMETER.name())) {
+            requirePolicy(key, metadata.getValue());
+        }
         KVMetadataEntry entry = KVMetadataEntry.newBuilder()
                 .setName(metadata.getMetakey())
                 .setValue(metadata.getValue())
@@ -229,6 +235,22 @@ final class StateRequests implements AutoCloseable {
             simulator.putPrivateMetadata(space, key, entry);
         }
         return ByteString.EMPTY;
+    }
+
+    /** Nobody could ever write or delete a key whose policy cannot be parsed. The error begins with Fabric's words. */
+    private void requirePolicy(ByteString key, ByteString policy) {
+        SignaturePolicyEnvelope kind = SignaturePolicyEnvelope.getDefaultInstance();
+        try {
+            // The first parser charges the memory, and the second has the rules of validation.
+            BoundedParser.parse(policy, kind, bytes -> {
+                denseBytes += invocation.memory().charge(bytes);
+                return true;
+            });
+            GoProtobuf.parse(kind, policy);
+        } catch (InvalidProtocolBufferException e) {
+            String error = "invalid validation parameter for key [%s]: it is no serialised SignaturePolicyEnvelope";
+            throw new EndorsementException(error.formatted(key.toStringUtf8()), error.formatted("…"));
+        }
     }
 
     /** What came before a record that fails stays written. */

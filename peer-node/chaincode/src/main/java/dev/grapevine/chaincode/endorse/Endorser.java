@@ -88,7 +88,11 @@ public final class Endorser {
 
     private CompletableFuture<Answer> simulate(
             UnpackedProposal call, Purpose purpose, @Nullable EndorsingChannel channel, Executor lane, Context client) {
-        @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
+        @Nullable
+        Simulator simulator = channel == null
+                ? null
+                : new Simulator(
+                        channel.moment(), call.transactionId(), ports.limits().maxSetSize());
         Execution execution = new Execution(call, ports, lane, client);
         return CompletableFuture.completedFuture(execution)
                 .thenCompose(begun -> execute(begun, call, purpose, channel, simulator))

@@ -215,8 +215,12 @@ final class Execution implements AutoCloseable {
         boolean elsewhere = !called.channel().isEmpty() && !called.channel().equals(here.name());
         EndorsingChannel channel = elsewhere ? find(called) : here;
         requireRight(called, channel);
-        Simulator simulator =
-                elsewhere ? new Simulator(channel.moment(), proposal.transactionId()) : caller.simulator();
+        Simulator simulator = elsewhere
+                ? new Simulator(
+                        channel.moment(),
+                        proposal.transactionId(),
+                        ports.limits().maxSetSize())
+                : caller.simulator();
         return run(called.chaincode(), callee.getInput(), channel, simulator).handle((last, failure) -> {
             if (elsewhere) {
                 simulator.close();

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.base.memory.Account;
 import dev.grapevine.base.memory.Charge;
 import dev.grapevine.base.memory.Quota;
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.node.Await;
 import dev.grapevine.node.NodeResources;
@@ -41,7 +42,11 @@ class RemoteCallsTest {
 
     @AutoClose
     private final Connections connections = new Connections(
-            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), TestGateway.POLICY);
+            resources.netty(),
+            resources.services(),
+            new Connections.Tls(false, Optional.empty()),
+            TestGateway.POLICY,
+            ConnectionKeys.MAX_RECV_MSG_SIZE.defaultValue());
 
     private final RemoteCalls calls = new RemoteCalls(connections);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.memory.Account;
 import dev.grapevine.base.memory.Quota;
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.crypto.ModelledCrypto;
@@ -79,7 +80,11 @@ final class TestGateway implements AutoCloseable {
 
     private final NodeResources resources = NodeResources.create(1, 1);
     private final Connections connections = new Connections(
-            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), POLICY);
+            resources.netty(),
+            resources.services(),
+            new Connections.Tls(false, Optional.empty()),
+            POLICY,
+            ConnectionKeys.MAX_RECV_MSG_SIZE.defaultValue());
     private final List<Loopback> endorsers = new ArrayList<>();
     private final Loopback loopback;
 

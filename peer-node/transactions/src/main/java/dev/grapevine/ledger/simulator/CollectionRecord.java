@@ -13,6 +13,10 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWriteHash;
 final class CollectionRecord extends KeyRecord {
     private boolean valueRead;
 
+    CollectionRecord(SetSize size) {
+        super(size, true);
+    }
+
     void readValue() {
         valueRead = true;
     }

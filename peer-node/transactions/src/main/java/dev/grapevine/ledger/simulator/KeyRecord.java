@@ -38,16 +38,29 @@ class KeyRecord {
     private final NavigableMap<ByteString, Write> writes = new TreeMap<>(KeyOrder.BYTES);
     private final NavigableMap<ByteString, KVMetadataEntry> metadata = new TreeMap<>(KeyOrder.BYTES);
 
+    private final SetSize size;
+    private final boolean isPrivate;
+
+    KeyRecord(SetSize size, boolean isPrivate) {
+        this.size = size;
+        this.isPrivate = isPrivate;
+    }
+
     void read(ByteString key, @Nullable Height version) {
-        reads.put(key, Optional.ofNullable(version));
+        boolean isNew = reads.put(key, Optional.ofNullable(version)) == null;
+        size.add(isNew ? SetSize.ofRead(key, isPrivate) : 0);
     }
 
     void write(ByteString key, Write write) {
-        writes.put(key, write);
+        Write earlier = writes.put(key, write);
+        size.add(SetSize.ofWrite(key, write, isPrivate)
+                - (earlier == null ? 0 : SetSize.ofWrite(key, earlier, isPrivate)));
     }
 
     void writeMetadata(ByteString key, KVMetadataEntry entry) {
-        metadata.put(key, entry);
+        KVMetadataEntry earlier = metadata.put(key, entry);
+        size.add(SetSize.ofMetadata(key, entry, isPrivate)
+                - (earlier == null ? 0 : SetSize.ofMetadata(key, earlier, isPrivate)));
     }
 
     NavigableMap<ByteString, Optional<Height>> reads() {

@@ -14,9 +14,15 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 /** The accesses to the keys of one chaincode, public and private. */
 final class NamespaceRecord {
 
-    private final KeyRecord publicKeys = new KeyRecord();
+    private final SetSize size;
+    private final KeyRecord publicKeys;
     private final List<RangeScan> ranges = new ArrayList<>();
     private final NavigableMap<ByteString, CollectionRecord> collections = new TreeMap<>(KeyOrder.BYTES);
+
+    NamespaceRecord(SetSize size) {
+        this.size = size;
+        this.publicKeys = new KeyRecord(size, false);
+    }
 
     KeyRecord publicKeys() {
         return publicKeys;
@@ -27,7 +33,7 @@ final class NamespaceRecord {
     }
 
     CollectionRecord collection(ByteString name) {
-        return collections.computeIfAbsent(name, first -> new CollectionRecord());
+        return collections.computeIfAbsent(name, first -> new CollectionRecord(size));
     }
 
     NavigableMap<ByteString, CollectionRecord> collections() {

@@ -26,6 +26,7 @@ public final class RangeScan implements AutoCloseable {
     private final ByteString start;
     private final ByteString end;
     private final @Nullable DocumentState couchDb;
+    private final SetSize size;
     /** The hashes of the earlier results. A long range so keeps few objects alive. */
     private final List<ByteString> leaves = new ArrayList<>();
     /** The newest results, up to a full leaf. It is empty only before the first result. */
@@ -36,7 +37,8 @@ public final class RangeScan implements AutoCloseable {
     /** The keys that the search for the bookmark has passed, which continues after a {@link RetryLaterException}. */
     private long passed;
 
-    RangeScan(KeyCursor keys, ByteString start, ByteString end, @Nullable DocumentState couchDb) {
+    RangeScan(KeyCursor keys, ByteString start, ByteString end, @Nullable DocumentState couchDb, SetSize size) {
+        this.size = size;
         this.couchDb = couchDb;
         this.keys = keys;
         this.start = start;
@@ -48,9 +50,14 @@ public final class RangeScan implements AutoCloseable {
         if (!exhausted && keys.next()) {
             if (reads.size() > DEGREE) {
                 leaves.add(MerkleSummary.leaf(reads));
+                size.add(-reads.stream()
+                        .mapToLong(read -> SetSize.ofRangeResult(read.key()))
+                        .sum());
                 reads.clear();
             }
-            reads.add(new KeyAccess.Read(keys.key(), keys.version()));
+            ByteString key = keys.key();
+            reads.add(new KeyAccess.Read(key, keys.version()));
+            size.add(SetSize.ofRangeResult(key));
             return true;
         }
         exhausted = true;

@@ -37,6 +37,7 @@ public final class Simulator implements AutoCloseable {
     private final @Nullable DocumentState couchDb;
 
     private final String transactionId;
+    private final SetSize size;
     private final NavigableMap<ByteString, NamespaceRecord> namespaces = new TreeMap<>(KeyOrder.BYTES);
 
     private boolean hasWritten;
@@ -45,6 +46,12 @@ public final class Simulator implements AutoCloseable {
 
     /** @param moment closed with this */
     public Simulator(LedgerMoment moment, String transactionId) {
+        this(moment, transactionId, 0);
+    }
+
+    /** @param maxSetSize {@code ledger.state.maxRWSetSize}; 0 for no limit */
+    public Simulator(LedgerMoment moment, String transactionId, int maxSetSize) {
+        this.size = new SetSize(maxSetSize);
         this.moment = moment;
         this.couchDb = moment.documents().orElse(null);
         this.transactionId = transactionId;
@@ -56,7 +63,7 @@ public final class Simulator implements AutoCloseable {
     }
 
     private NamespaceRecord of(ByteString namespace) {
-        return namespaces.computeIfAbsent(namespace, first -> new NamespaceRecord());
+        return namespaces.computeIfAbsent(namespace, first -> new NamespaceRecord(size));
     }
 
     private CollectionRecord of(Space collection) {
@@ -217,8 +224,9 @@ public final class Simulator implements AutoCloseable {
 
     /** The public keys of a chaincode from {@code start} on, up to and without {@code end}, which may be empty for the last. */
     public RangeScan scan(ByteString namespace, ByteString start, ByteString end) {
-        RangeScan range = new RangeScan(moment.scan(namespace, start, end), start, end, couchDb);
+        RangeScan range = new RangeScan(moment.scan(namespace, start, end), start, end, couchDb, size);
         of(namespace).add(range);
+        size.add(SetSize.ofRange(start, end));
         return range;
     }
 
@@ -283,6 +291,7 @@ public final class Simulator implements AutoCloseable {
 
     /** The public results: a serialised rwset.TxReadWriteSet. */
     public ByteString results() {
+        size.requireWithinLimit();
         TxReadWriteSet.Builder set = TxReadWriteSet.newBuilder();
         namespaces.forEach((name, accesses) -> set.addNsRwset(accesses.results(name)));
         return set.build().toByteString();

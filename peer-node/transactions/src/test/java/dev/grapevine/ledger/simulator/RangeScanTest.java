@@ -34,7 +34,7 @@ class RangeScanTest {
                 .iterator());
 
         RangeQueryInfo record;
-        try (RangeScan range = new RangeScan(keys, EMPTY, EMPTY, null)) {
+        try (RangeScan range = new RangeScan(keys, EMPTY, EMPTY, null, new SetSize(0))) {
             reads.forEach(read -> assertThat(range.next()).isTrue());
             record = range.record();
         }

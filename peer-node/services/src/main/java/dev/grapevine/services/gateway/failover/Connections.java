@@ -29,8 +29,6 @@ public final class Connections implements AutoCloseable {
     private static final int MOST = 500;
     /** A connection outlasts a quiet night, so that the next call needs no handshake. This limit ends those to nodes that are no longer used. */
     private static final Duration IDLE = Duration.ofDays(1);
-    /** Largest answer taken, in bytes; Fabric's. */
-    private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 
     private final Function<RemoteNode, ManagedChannel> dial;
     private final Executor executor;
@@ -54,9 +52,11 @@ public final class Connections implements AutoCloseable {
      *
      * @param network Netty's threads, shared with the rest of the node and not closed here
      * @param executor where answers are handled
+     * @param maxResponseBytes {@code peer.maxRecvMsgSize}, since an evaluation may return a block
      */
-    public Connections(NettyThreads network, Executor executor, Tls tls, ConnectionPolicy policy) {
-        this(node -> dial(node, network, executor, tls, policy), executor, GatewayClock.SYSTEM);
+    public Connections(
+            NettyThreads network, Executor executor, Tls tls, ConnectionPolicy policy, int maxResponseBytes) {
+        this(node -> dial(node, network, executor, tls, policy, maxResponseBytes), executor, GatewayClock.SYSTEM);
     }
 
     Connections(Function<RemoteNode, ManagedChannel> dial, Executor executor, GatewayClock clock) {
@@ -127,7 +127,12 @@ public final class Connections implements AutoCloseable {
     }
 
     static ManagedChannel dial(
-            RemoteNode node, NettyThreads network, Executor executor, Tls tls, ConnectionPolicy policy) {
+            RemoteNode node,
+            NettyThreads network,
+            Executor executor,
+            Tls tls,
+            ConnectionPolicy policy,
+            int maxResponseBytes) {
         Endpoint address = Endpoint.parse(node.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("'" + node.address() + "' is not host:port"));
@@ -145,7 +150,7 @@ public final class Connections implements AutoCloseable {
                 // The pings keep a NAT's mapping, and find a dead connection before a call does.
                 .keepAliveWithoutCalls(true)
                 .executor(executor)
-                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .maxInboundMessageSize(maxResponseBytes)
                 .idleTimeout(IDLE.toNanos(), TimeUnit.NANOSECONDS));
     }
 

@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.MspId;
@@ -39,7 +40,8 @@ class ConnectionsTest {
                     network,
                     Runnable::run,
                     new Connections.Tls(false, Optional.empty()),
-                    new ConnectionPolicy(INTERVAL, INTERVAL, INTERVAL));
+                    new ConnectionPolicy(INTERVAL, INTERVAL, INTERVAL),
+                    ConnectionKeys.MAX_RECV_MSG_SIZE.defaultValue());
             channel.getState(true);
             try (Socket socket = server.accept()) {
                 socket.getOutputStream().write(EMPTY_SETTINGS);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.base.settings.ConnectionKeys;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.MspId;
@@ -43,6 +44,7 @@ abstract class OrderingFixture {
             .setPayload(ByteString.copyFromUtf8("a transaction"))
             .build();
     static final Duration TIMEOUT = Duration.ofMinutes(1);
+    static final String CROWDED = "too many broadcast preauth streams, exceeding concurrency limit (64)";
     static final String KNOWN = "failed to submit request: request already exists";
     static final String PROCESSED = "failed to submit request: request already processed";
 
@@ -51,7 +53,8 @@ abstract class OrderingFixture {
             resources.netty(),
             resources.services(),
             new Connections.Tls(false, Optional.empty()),
-            new ConnectionPolicy(TIMEOUT, TIMEOUT, TIMEOUT));
+            new ConnectionPolicy(TIMEOUT, TIMEOUT, TIMEOUT),
+            ConnectionKeys.MAX_RECV_MSG_SIZE.defaultValue());
     private final Ordering ordering = new Ordering(new Broadcast(connections, TIMEOUT), connections);
     final List<Sibling> siblings = new CopyOnWriteArrayList<>();
     private final List<Loopback> servers = new ArrayList<>();
