@@ -36,7 +36,7 @@ public final class ChannelAccess implements AccessControl, Access {
     /** The resources whose default policy is not the channel's readers. */
     private static final Map<String, String> DEFAULTS = Map.of(
             "discovery", WRITERS,
-            "gateway/Submit", "/Channel/Writers",
+            "gateway/Submit", WRITERS,
             "peer/Propose", WRITERS,
             "peer/ChaincodeToChaincode", WRITERS,
             "_lifecycle/CheckCommitReadiness", WRITERS,

@@ -25,10 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Metadata;
+import org.hyperledger.fabric.protos.common.MetadataSignature;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
@@ -80,6 +83,21 @@ class ChannelAccessTest {
         assertThat(restricted.checkChannel(CHANNEL, "grapevine/GetState", client))
                 .isEmpty();
         assertThat(restricted.checkChannel(CHANNEL, "qscc/GetChainInfo", client))
+                .isEmpty();
+    }
+
+    @Test
+    void aWriterOfTheOrderingServiceMayNotSubmit() throws IOException {
+        Block block = RecordedLedger.BLOCKS.get(11);
+        MetadataSignature signature =
+                Metadata.parseFrom(block.getMetadata().getMetadata(0)).getSignatures(0);
+        ByteString orderer =
+                SignatureHeader.parseFrom(signature.getSignatureHeader()).getCreator();
+        ChannelAccess access = new ChannelAccess(trustWith(Map.of()), EARLY);
+        ChannelAccess lenient = new ChannelAccess(trustWith(Map.of("gateway/Submit", "/Channel/Writers")), EARLY);
+
+        assertThat(access.checkRight(CHANNEL.name(), "gateway/Submit", orderer)).isPresent();
+        assertThat(lenient.checkRight(CHANNEL.name(), "gateway/Submit", orderer))
                 .isEmpty();
     }
 

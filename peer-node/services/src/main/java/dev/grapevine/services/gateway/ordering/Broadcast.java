@@ -39,6 +39,9 @@ final class Broadcast {
     private static final Pattern NO_CHANNEL =
             Pattern.compile("channel does not exist|the orderer system channel is not defined");
 
+    /** The words with which Fabric ends a stream beyond its limits, before it looks at the transaction. */
+    private static final Pattern TOO_MANY_STREAMS = Pattern.compile("too many broadcast \\w+ streams");
+
     private static final Status GONE = Status.CANCELLED.withDescription("the client has disconnected");
     private static final Status LATE =
             Status.DEADLINE_EXCEEDED.withDescription("no response within peer.gateway.broadcastTimeout");
@@ -59,6 +62,8 @@ final class Broadcast {
         UNFIT,
         /** It cannot order at the moment, for example during a Raft election. */
         BUSY,
+        /** It has admitted no further stream, as in a burst. That ends as soon as it has read the others. */
+        CROWDED,
         /** The connection has failed, and a new one may work. */
         BROKEN,
         FAILED
@@ -113,6 +118,16 @@ final class Broadcast {
                         : CompletableFuture.supplyAsync(() -> outcome, handover.inCall));
     }
 
+    /** Whether an error, also one that a Go gateway reports, means {@link Result#CROWDED}. */
+    static boolean isCrowded(String error) {
+        return TOO_MANY_STREAMS.matcher(error).find();
+    }
+
+    /** Completes after a delay, in the current context and on a thread that may make a connection. */
+    CompletableFuture<Void> after(Duration delay) {
+        return clock.after(delay, connections.executor());
+    }
+
     /** How long one ordering node is waited for. */
     Duration patience() {
         return patience;
@@ -161,6 +176,9 @@ final class Broadcast {
 
         Outcome failed(Throwable failure) {
             Status status = Status.fromThrowable(failure);
+            if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED && isCrowded(Reasons.of(status))) {
+                return new Outcome(Result.CROWDED, orderer.detail(GatewayErrors.describe(failure)), false);
+            }
             boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
             // The client is to blame if it has gone, or if its transaction is too large.
             if (!client.isCancelled() && status.getCode() != Status.Code.RESOURCE_EXHAUSTED) {

@@ -1,6 +1,7 @@
 package dev.grapevine.services.gateway.ordering;
 
 import dev.grapevine.services.gateway.failover.CallTimes;
+import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.gateway.ordering.Broadcast.Result;
 import io.grpc.Context;
@@ -18,9 +19,17 @@ import org.hyperledger.fabric.protos.gateway.ErrorDetail;
  * others have already processed it, the submit succeeds once the transaction reaches this peer's ledger, within {@code
  * peer.gateway.broadcastTimeout}.
  *
- * <p>Once a quorum has accepted, the gateway cancels its call to a stalled orderer.
+ * <p>Once a quorum has accepted, the gateway cancels its call to a stalled orderer. An orderer that admits no stream is asked again, and counts as
+ * stalled after as long as a silent one.
  */
 final class QuorumRoute implements Route {
+    private static final Duration CROWDED_UNTIL_STALLED = Duration.ofMillis(1500);
+
+    /** The pause before a crowded orderer is asked again is random, so that a burst does not return as a burst. */
+    private static final int SHORTEST_PAUSE_MILLIS = 50;
+
+    private static final int LONGEST_PAUSE_MILLIS = 250;
+
     private final Broadcast broadcast;
     private final OrdererChecks checks;
     private final Submitted submitted;
@@ -74,10 +83,12 @@ final class QuorumRoute implements Route {
         Tally prompt = Tally.onShortfall(service, stalled);
         Responses responses = new Responses();
         List<CompletableFuture<?>> awaited = new ArrayList<>(List.of(responses.outcome));
+        Duration limit = ClientDeadline.spare(broadcast.patience());
         copies.run(() -> service.nodes().forEach(node -> {
             CompletableFuture<Boolean> inTime = new CompletableFuture<>();
             awaited.add(inTime.thenAccept(responded -> prompt.vote(node, responded)));
-            CompletableFuture<Void> unused = sendTo(node, () -> inTime.complete(false))
+            CompletableFuture<Void> unused = new Delivery(node, () -> inTime.complete(false), limit)
+                    .start()
                     .thenAccept(sent -> {
                         responses.count(sent);
                         inTime.complete(!sent.hasFailed());
@@ -94,23 +105,56 @@ final class QuorumRoute implements Route {
         copies.close();
     }
 
-    /** A connection that has broken since its last use is made anew. */
-    private CompletableFuture<Broadcast.Outcome> sendTo(RemoteNode node, Runnable stalled) {
-        return broadcast.send(node, submitted.transaction(), stalled).thenCompose(first -> {
-            if (first.result() != Result.BROKEN) {
-                return CompletableFuture.completedFuture(first);
+    /** The way of the transaction to one orderer. */
+    private final class Delivery {
+        private final RemoteNode node;
+        private final Runnable stalled;
+        private final Duration limit;
+        private final long began = broadcast.clock().nanoTime();
+
+        /** @param limit the time after which a crowded orderer is not asked again */
+        Delivery(RemoteNode node, Runnable stalled, Duration limit) {
+            this.node = node;
+            this.stalled = stalled;
+            this.limit = limit;
+        }
+
+        /** A connection that has broken since its last use is made anew. */
+        CompletableFuture<Broadcast.Outcome> start() {
+            return untilAdmitted().thenCompose(first -> {
+                if (first.result() != Result.BROKEN) {
+                    return CompletableFuture.completedFuture(first);
+                }
+                return submitted
+                        .secondCopy()
+                        .permits(first.unanswered())
+                        .thenComposeAsync(
+                                permitted -> permitted
+                                        ? untilAdmitted().thenApply(first::followedBy)
+                                        : CompletableFuture.completedFuture(first),
+                                copies.fixedContextExecutor(Runnable::run));
+            });
+        }
+
+        private CompletableFuture<Broadcast.Outcome> untilAdmitted() {
+            return broadcast
+                    .send(node, submitted.transaction(), stalled)
+                    .thenComposeAsync(this::repeatIfCrowded, copies.fixedContextExecutor(Runnable::run));
+        }
+
+        private CompletableFuture<Broadcast.Outcome> repeatIfCrowded(Broadcast.Outcome sent) {
+            Duration waited = broadcast.clock().since(began);
+            if (sent.result() != Result.CROWDED || waited.compareTo(limit) >= 0) {
+                return CompletableFuture.completedFuture(sent);
             }
-            return submitted
-                    .secondCopy()
-                    .permits(first.unanswered())
-                    .thenComposeAsync(
-                            permitted -> permitted
-                                    ? broadcast
-                                            .send(node, submitted.transaction(), stalled)
-                                            .thenApply(first::followedBy)
-                                    : CompletableFuture.completedFuture(first),
-                            copies.fixedContextExecutor(Runnable::run));
-        });
+            if (waited.compareTo(CROWDED_UNTIL_STALLED) >= 0) {
+                stalled.run();
+            }
+            int pause = broadcast.clock().random().nextInt(SHORTEST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
+            return broadcast
+                    .after(Duration.ofMillis(pause))
+                    .thenComposeAsync(due -> untilAdmitted(), copies.fixedContextExecutor(Runnable::run));
+        }
     }
 
     /**

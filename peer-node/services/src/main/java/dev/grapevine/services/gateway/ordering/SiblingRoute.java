@@ -84,8 +84,12 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
                                 List.of(sibling.node().detail(text)))
                         : new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
             case UNAVAILABLE -> unavailable(end, kinds);
-            case INVALID_ARGUMENT, FAILED_PRECONDITION, NOT_FOUND, UNIMPLEMENTED, RESOURCE_EXHAUSTED ->
-                new Outcome(Result.FAILED, Arrival.EXCLUDED, List.of());
+            case INVALID_ARGUMENT,
+                    PERMISSION_DENIED,
+                    FAILED_PRECONDITION,
+                    NOT_FOUND,
+                    UNIMPLEMENTED,
+                    RESOURCE_EXHAUSTED -> new Outcome(Result.FAILED, Arrival.EXCLUDED, List.of());
             default -> new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
         };
     }
@@ -99,15 +103,19 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
             return new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
         }
         boolean triedAll = kinds.contains(Refusal.NO_ORDERER_ACCEPTED);
+        List<ErrorDetail> failed = details.stream()
+                .filter(detail -> !Broadcast.isCrowded(detail.getMessage()))
+                .toList();
+        Result declined = failed.size() < details.size() ? Result.CROWDED : Result.BUSY;
         boolean isUnsent = RelayProtocol.isUnsent(end.trailers())
                 || kinds.contains(Refusal.NO_ORDERERS)
-                || (triedAll && Refusal.isUndialled(end.trailers(), details));
+                || (triedAll && Refusal.isUndialled(end.trailers(), failed));
         if (!isUnsent && details.isEmpty()) {
             // The error is not about orderers: the sibling has stopped, or a proxy has lost it.
             return new Outcome(Result.FAILED, Arrival.UNANSWERED, List.of());
         }
         return new Outcome(
-                triedAll && details.size() < orderers ? Result.BUSY : Result.FAILED,
+                triedAll && failed.size() < orderers ? declined : Result.FAILED,
                 isUnsent ? Arrival.EXCLUDED : Arrival.POSSIBLE,
                 details.stream()
                         .filter(detail -> Refusal.ORDERER_REFUSED.isIn(detail.getMessage()))

@@ -76,6 +76,7 @@ final class Submission {
     private boolean mayHaveArrived;
     private boolean isUnanswered;
     private boolean isCopyForbidden;
+    private boolean isCrowded;
     private int ticks;
     private int siblingsAskedAt = -1;
 
@@ -192,11 +193,11 @@ final class Submission {
                 && ClientDeadline.exceeds(reserve);
     }
 
-    /** Only a client that has set a deadline has said that it will wait for busy orderers. */
+    /** Only a client that has set a deadline has said that it will wait out an election. A crowded orderer works, so every client waits for it. */
     private boolean isWorthWaiting() {
         boolean hasTime = ticks == 0 || !ClientDeadline.spare(TICK).isNegative();
         return (routes.has(State.CHECKING) && hasTime)
-                || (routes.has(State.BUSY) && ClientDeadline.isSet() && mayRetry());
+                || (routes.has(State.BUSY) && (isCrowded || ClientDeadline.isSet()) && mayRetry());
     }
 
     private boolean mayRetry() {
@@ -284,6 +285,10 @@ final class Submission {
                 }
             }
             case BUSY -> entry.state = State.BUSY;
+            case CROWDED -> {
+                entry.state = State.BUSY;
+                isCrowded = true;
+            }
             case BROKEN -> {
                 entry.state = entry.hasBroken ? State.FAILED : State.UNCHECKED;
                 entry.hasBroken = true;

@@ -76,7 +76,8 @@ public final class Submissions {
         ServedChannel channel = channelOf(request);
         channel.authorise(RESOURCE, signed(transaction, request.getChannelId())).ifPresent(refusal -> {
             throw GatewayErrors.of(
-                    Code.ABORTED, "the transaction's creator may not write to the channel: " + refusal.detail());
+                    Code.PERMISSION_DENIED,
+                    "the transaction's creator may not write to the channel: " + refusal.detail());
         });
         CallTimes.name(channel.name(), request.getTransactionId());
         ChannelConfig config = channel.config();

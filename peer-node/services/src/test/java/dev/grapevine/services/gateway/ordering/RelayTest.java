@@ -161,6 +161,31 @@ class RelayTest extends OrderingFixture {
     }
 
     @Test
+    void aRelayThroughAGoPeerIsRepeatedIfTheOrdererHasAdmittedNoStream() throws Exception {
+        allowsSecondCopy = false;
+        RemoteNode orderer = stopped();
+        Consumer<StreamObserver<SubmitResponse>> crowded = refuse(
+                Code.UNAVAILABLE,
+                OrderingService.NONE_ACCEPTED,
+                orderer.detail("rpc error: code = ResourceExhausted desc = " + CROWDED));
+        sibling(GO_PEER, client -> (relayed.size() == 1 ? crowded : ACCEPT).accept(client));
+
+        assertThat(order(false, orderer)).succeedsWithin(LIMIT);
+        assertThat(relayed).hasSize(2);
+    }
+
+    @Test
+    void aSiblingThatDeniesTheCreatorHasSentNoCopy() throws Exception {
+        allowsSecondCopy = false;
+        Consumer<StreamObserver<SubmitResponse>> first = client ->
+                (relayed.size() == 1 ? refuse(Code.PERMISSION_DENIED, "not a writer") : ACCEPT).accept(client);
+        sibling(GO_PEER, first);
+        sibling(GO_PEER, first);
+
+        assertThat(order(false, stopped())).succeedsWithin(LIMIT);
+    }
+
+    @Test
     void theLedgerDecidesIfASiblingStopsDuringARelay() throws Exception {
         allowsSecondCopy = false;
         sibling(ACCEPT, refuse(Code.UNAVAILABLE, "the server is stopping"));

@@ -150,6 +150,58 @@ class SubmissionSimulationTest {
         });
     }
 
+    @Test
+    void orderersThatAdmitNoStreamForAWhileGetOneCopyOfEveryKindOfTransaction() {
+        VirtualClock.forSeeds(SEEDS, clock -> {
+            Random random = clock.random();
+            VirtualOrganisation world = organisation(clock, random.nextInt(2));
+            for (String orderer : world.orderers) {
+                clock.in(FAULT, () -> world.moods.put(orderer, Mood.ADMITS_NO_STREAM));
+                clock.in(FAULT + random.nextInt(500, 3500), () -> world.moods.remove(orderer));
+            }
+            random.ints(10, FAULT, 2 * FAULT)
+                    .forEach(at -> world.submitAt(at, clock.oneOf(List.of(0, 5, 15)), random.nextBoolean()));
+
+            runAndCheck(clock, world);
+
+            for (Fate fate : world.fates) {
+                assertSucceeded(fate);
+                assertCopies(world, fate, 1, "a refused stream");
+            }
+        });
+    }
+
+    @Test
+    void anOrdererThatAdmitsNoStreamAmongSeveralCostsNoWait() {
+        VirtualClock.forSeeds(SEEDS, clock -> {
+            VirtualOrganisation world =
+                    new VirtualOrganisation(clock, 4, clock.random().nextBoolean());
+            world.moods.put(clock.oneOf(world.orderers), Mood.ADMITS_NO_STREAM);
+            clock.random().ints(12, 0, FAULT).forEach(at -> world.submitAt(at, 0, false));
+
+            runAndCheck(clock, world);
+
+            world.fates.forEach(SubmissionSimulationTest::assertSucceeded);
+            assertThat(world.fates).allMatch(fate -> fate.took.toMillis() < 250);
+        });
+    }
+
+    @Test
+    void aSubmitThatNoOrdererEverAdmitsFailsInTime() {
+        VirtualClock.forSeeds(SEEDS / 4, clock -> {
+            VirtualOrganisation world = organisation(clock, 0);
+            clock.in(FAULT, () -> world.orderers.forEach(orderer -> world.moods.put(orderer, Mood.ADMITS_NO_STREAM)));
+            Fate hasty = world.submitAt(2 * FAULT, 5, false);
+            Fate patient = world.submitAt(2 * FAULT, 0, false);
+
+            runAndCheck(clock, world);
+
+            assertThat(List.of(hasty, patient)).allMatch(fate -> fate.status.getCode() == Code.UNAVAILABLE);
+            assertThat(hasty.took.toMillis()).isBetween(4000L, 4999L);
+            assertThat(patient.took.toSeconds()).isBetween(29L, 30L);
+        });
+    }
+
     private static void assertSucceeded(Fate fate) {
         assertThat(fate.status.isOk() && (fate.deadline.isZero() || fate.took.compareTo(fate.deadline) < 0))
                 .as("timely success of %s", fate)

@@ -41,7 +41,8 @@ final class VirtualOrganisation {
         HAS_NO_LEADER,
         ACCEPTS_SILENTLY,
         IGNORES,
-        ACCEPTS_AND_BREAKS
+        ACCEPTS_AND_BREAKS,
+        ADMITS_NO_STREAM
     }
 
     /** A copy that an orderer has accepted. */
@@ -111,7 +112,7 @@ final class VirtualOrganisation {
         Mood mood = moods.getOrDefault(copy.orderer(), Mood.ACCEPTS);
         boolean isKnown = service.needsQuorum()
                 && fate.copies.stream().anyMatch(other -> other.orderer().equals(copy.orderer()));
-        if (mood != Mood.HAS_NO_LEADER && mood != Mood.IGNORES) {
+        if (mood != Mood.HAS_NO_LEADER && mood != Mood.IGNORES && mood != Mood.ADMITS_NO_STREAM) {
             fate.copies.add(copy);
             clock.in(clock.random().nextInt(100, 2500), () -> fate.committed.complete(true));
         }
@@ -123,6 +124,10 @@ final class VirtualOrganisation {
             case HAS_NO_LEADER -> respond(503, "no leader");
             case ACCEPTS_SILENTLY, IGNORES -> new CompletableFuture<>();
             case ACCEPTS_AND_BREAKS -> refuse(Code.UNAVAILABLE);
+            case ADMITS_NO_STREAM ->
+                CompletableFuture.failedFuture(Status.RESOURCE_EXHAUSTED
+                        .withDescription(OrderingFixture.CROWDED)
+                        .asRuntimeException());
         };
     }
 
