@@ -4,6 +4,7 @@ import static dev.grapevine.proto.metrics.ProcessMetrics.FABRIC_VERSION;
 
 import dev.grapevine.cli.console.BuildVersion;
 import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.node.operations.BuildName;
 import java.io.PrintWriter;
 import java.util.List;
@@ -28,7 +29,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = PeerNodeCommands.class)
 public final class PeerProgram implements Runnable {
     /** The release of Fabric whose behaviour Grapevine follows. */
-    static final String FABRIC_VERSION = "v3.1.5";
+    static final String FABRIC_VERSION = "v" + FabricRules.NEWEST.last();
 
     private static final int FAILED = 1;
 

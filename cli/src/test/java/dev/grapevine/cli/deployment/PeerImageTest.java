@@ -141,7 +141,7 @@ class PeerImageTest {
                 .start("sh", "-c", "peer version | sed -ne 's/^ Version: //p'; echo $FABRIC_VER");
 
         assertThat(container.exitStatus()).isZero();
-        assertThat(container.log()).isEqualTo("v3.1.5\nv3.1.5\n");
+        assertThat(container.log()).isEqualTo("v3.1.6\nv3.1.6\n");
     }
 
     @Test

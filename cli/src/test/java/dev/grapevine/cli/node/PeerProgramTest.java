@@ -24,7 +24,7 @@ class PeerProgramTest {
         assertThat(run("version")).isZero();
 
         assertThat(out.toString().lines().filter(line -> line.startsWith(" Version: ")))
-                .containsExactly(" Version: v3.1.5");
+                .containsExactly(" Version: v3.1.6");
     }
 
     @ParameterizedTest

@@ -148,7 +148,7 @@ class PeerScriptTest {
         assertThat(output())
                 .containsPattern("Joining gossip network of channel lab with \\d organizations")
                 .contains("Copied the Go peer's blocks");
-        assertThat(get(operations, "/metrics").body()).contains("fabric_version{version=\"v3.1.5\"} 1");
+        assertThat(get(operations, "/metrics").body()).contains("fabric_version{version=\"v3.1.6\"} 1");
 
         new ProcessBuilder("sh", "-c", "kill -USR1 " + process.pid()).start().waitFor();
         eventually(() -> assertThat(output()).contains("Received signal: SIGUSR1", "Thread: name=main"));
