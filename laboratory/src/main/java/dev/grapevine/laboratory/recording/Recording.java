@@ -24,16 +24,18 @@ import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.hyperledger.fabric.protos.ledger.rwset.TxPvtReadWriteSet;
+import org.hyperledger.fabric.protos.peer.ChaincodeID;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 
 /** A folder with what peers have endorsed: {@code cases.zip} has a file for each release, with a line of JSON for each proposal. */
-final class Recording implements AutoCloseable {
+public final class Recording implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TOTAL_QUERY_LIMIT = 2_700;
 
     private final Path folder;
     private final ZipFile cases;
 
-    Recording(Path folder) {
+    public Recording(Path folder) {
         this.folder = folder;
         try {
             this.cases = new ZipFile(folder.resolve("cases.zip").toFile());
@@ -43,10 +45,10 @@ final class Recording implements AutoCloseable {
     }
 
     /** The settings of the recorded peers that show in their answers. */
-    record Settings(StateDatabase database, int totalQueryLimit, QuerySettings queries) {}
+    public record Settings(StateDatabase database, int totalQueryLimit, QuerySettings queries) {}
 
     /** A recording without {@code settings.json} is of peers with LevelDB. */
-    Settings settings() {
+    public Settings settings() {
         Path file = folder.resolve("settings.json");
         JsonNode json;
         try {
@@ -65,12 +67,12 @@ final class Recording implements AutoCloseable {
     }
 
     /** The blocks of a channel. */
-    Path blocks(String file) {
+    public Path blocks(String file) {
         return folder.resolve(file);
     }
 
     /** Tells the lines of a file. */
-    void lines(String name, Consumer<JsonNode> each) {
+    public void lines(String name, Consumer<JsonNode> each) {
         ZipEntry entry = cases.getEntry(name);
         if (entry == null) {
             throw new CommandFailure("there is no " + name + " in " + folder.resolve("cases.zip"));
@@ -108,13 +110,30 @@ final class Recording implements AutoCloseable {
         return sets;
     }
 
+    /** The package IDs under which chaincodes registered with the peer of this release, by the labels of their packages. */
+    public Map<String, String> registered(String release) {
+        Map<String, String> ids = new HashMap<>();
+        lines("streams.json", streams -> {
+            for (JsonNode said : streams.path(release)) {
+                if (said.path(0).asText().equals("chaincode")) {
+                    ChaincodeMessage register = parse(bytes(said.path(2)), ChaincodeMessage.getDefaultInstance());
+                    ids.put(
+                            said.path(1).asText(),
+                            parse(register.getPayload(), ChaincodeID.getDefaultInstance())
+                                    .getName());
+                }
+            }
+        });
+        return ids;
+    }
+
     /** The bytes in a field; none if it is missing. */
-    static ByteString bytes(JsonNode base64) {
+    public static ByteString bytes(JsonNode base64) {
         return ByteString.copyFrom(Base64.getDecoder().decode(base64.asText()));
     }
 
     /** Parses a recorded message. */
-    static <T extends Message> T parse(ByteString bytes, T kind) {
+    public static <T extends Message> T parse(ByteString bytes, T kind) {
         try {
             @SuppressWarnings("unchecked") // the parser of a message makes messages of its kind
             T message = (T) kind.getParserForType().parseFrom(bytes);

@@ -11,14 +11,15 @@ import java.util.stream.Stream;
  * Compares messages that peers fill from maps, whose order is another each time. Fields are compared by their numbers, since what is inside of a
  * string of bytes has no schema here.
  */
-final class UnorderedFields {
+public final class UnorderedFields {
     private UnorderedFields() {}
 
     static boolean areEqual(ByteString one, ByteString other) {
         return one.equals(other) || sorted(one).equals(sorted(other));
     }
 
-    private static String sorted(ByteString message) {
+    /** Returns a text that is the same for every order of the fields. */
+    public static String sorted(ByteString message) {
         if (message.isEmpty()) {
             return "";
         }

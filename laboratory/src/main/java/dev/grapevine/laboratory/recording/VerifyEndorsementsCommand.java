@@ -8,13 +8,10 @@ import dev.grapevine.cli.console.Laboratory;
 import dev.grapevine.cli.ledger.BlockFiles;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import org.hyperledger.fabric.protos.peer.ChaincodeID;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,7 +87,7 @@ public final class VerifyEndorsementsCommand implements Callable<Integer> {
                     new TreeMap<>(Map.of("lab", labChannel, "other", otherChannel)),
                     each.protocol,
                     recording.settings().totalQueryLimit(),
-                    new RecordedConversation(each.protocol, registered(recording, each)));
+                    new RecordedConversation(each.protocol, recording.registered(each.text)));
             recording.lines(each + ".jsonl", line -> compare(peer, line));
         }
         if (!json) {
@@ -98,24 +95,6 @@ public final class VerifyEndorsementsCommand implements Callable<Integer> {
                     .getOut()
                     .println(each + ": " + proposals + " proposals, " + (differences - before) + " differences");
         }
-    }
-
-    /** Under which package ids chaincodes ran, by the labels of their packages. */
-    private static Map<String, String> registered(Recording recording, Release release) {
-        Map<String, String> ids = new HashMap<>();
-        recording.lines("streams.json", streams -> {
-            for (JsonNode said : streams.path(release.text)) {
-                if (said.path(0).asText().equals("chaincode")) {
-                    ChaincodeMessage register =
-                            Recording.parse(Recording.bytes(said.path(2)), ChaincodeMessage.getDefaultInstance());
-                    ids.put(
-                            said.path(1).asText(),
-                            Recording.parse(register.getPayload(), ChaincodeID.getDefaultInstance())
-                                    .getName());
-                }
-            }
-        });
-        return ids;
     }
 
     private void compare(RecordedPeer peer, JsonNode line) {

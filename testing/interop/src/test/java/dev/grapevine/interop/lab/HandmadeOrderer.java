@@ -24,10 +24,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -43,9 +44,10 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
 
     private final List<Block> blocks = new ArrayList<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Executor threads = Thread::startVirtualThread;
     private final BlockSigner signer;
     private final Server server;
+    private final Map<String, HandmadeOrderer> others = new ConcurrentHashMap<>();
 
     private HandmadeOrderer(Block genesis, SigningIdentity identity, NettyServerBuilder listener) throws IOException {
         signer = new BlockSigner(identity);
@@ -55,6 +57,12 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
                 .addService(new Blocks())
                 .build()
                 .start();
+    }
+
+    private HandmadeOrderer(Block genesis, HandmadeOrderer first) {
+        signer = first.signer;
+        server = first.server;
+        blocks.add(genesis);
     }
 
     private static NettyServerBuilder listener(int port) {
@@ -84,6 +92,21 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
         return new HandmadeOrderer(genesis, identity, listener(port));
     }
 
+    /** Begins another channel on the same port. */
+    public HandmadeOrderer begin(String channel, Block genesis) {
+        HandmadeOrderer other = new HandmadeOrderer(genesis, this);
+        others.put(channel, other);
+        return other;
+    }
+
+    /** Serves a block that another orderer has signed as the next one. */
+    public void add(Block block) {
+        synchronized (blocks) {
+            blocks.add(block);
+        }
+        listeners.forEach(Runnable::run);
+    }
+
     /** Makes the next block. */
     public void order(List<ByteString> entries) {
         synchronized (blocks) {
@@ -96,7 +119,7 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
     private final class Blocks extends AtomicBroadcastGrpc.AtomicBroadcastImplBase
             implements DeliverService.Responses<DeliverResponse> {
         private final DeliverService<DeliverResponse> service = new DeliverService<>(
-                channel -> Optional.of(HandmadeOrderer.this),
+                channel -> Optional.of(others.getOrDefault(channel, HandmadeOrderer.this)),
                 this,
                 new DeliverService.Limits(Clock.systemUTC(), ANY_TIME, false),
                 threads);
@@ -154,7 +177,11 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
 
     @Override
     public void close() {
-        server.shutdownNow();
-        threads.shutdownNow();
+        try {
+            // The next orderer needs the port.
+            server.shutdownNow().awaitTermination();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

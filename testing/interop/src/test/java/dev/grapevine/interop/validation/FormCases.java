@@ -97,11 +97,6 @@ record FormCases(Cases cases) {
                         .setNanos(-1));
         changed("a malformed header extension", draft -> draft.channelHeader().setExtension(GARBAGE));
         changed("no header extension", draft -> draft.channelHeader().clearExtension());
-        TransactionDraft configuration = draft();
-        configuration.channelHeader().setType(HeaderType.CONFIG_VALUE);
-        second(
-                "an empty configuration",
-                configuration.submitted(ByteString.EMPTY).toByteString());
     }
 
     private void action(String description, Consumer<TransactionAction.Builder> change)

@@ -8,7 +8,9 @@ import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.interop.lab.CouchDb;
 import dev.grapevine.interop.lab.FabricScenario;
+import dev.grapevine.interop.lab.GoRelease;
 import dev.grapevine.interop.lab.LoneGoPeer;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.JudgedChain;
 import dev.grapevine.ledger.state.StateDatabase;
 import java.nio.file.Path;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Go peers validate chains of unusual blocks, and must agree with each other and with Grapevine. The results are left in {@code recorded-NAME} below
+ * Go peers validate chains of unusual blocks, and Grapevine must agree with each under its release. The results are left in {@code recorded-NAME/RELEASE} below
  * {@code fabric.work}, in the form of {@code testing/test-data/validation}.
  */
 @FabricScenario
@@ -71,29 +73,21 @@ class RecordValidationTest {
     private static void record(String name, Cases cases, StateDatabase database) throws Exception {
         Path folder = LoneGoPeer.workFolder("recorded-" + name);
         cases.snapshot();
-        List<JudgedChain> results = new ArrayList<>();
         for (Path program : LoneGoPeer.programs()) {
-            try (LoneGoPeer peer =
-                    new LoneGoPeer(program, folder.resolve("peer" + results.size()), cases.genesis(), database)) {
-                results.add(judge(cases, peer));
+            FabricRelease release = GoRelease.of(program);
+            Path results = folder.resolve("v" + release);
+            JudgedChain chain;
+            try (LoneGoPeer peer = new LoneGoPeer(program, results.resolve("peer"), database)) {
+                chain = judge(cases, peer.join(HandmadeChannel.NAME.name(), cases.genesis()));
             }
-        }
-        JudgedChain first = results.get(0);
-        first.write(folder, name);
-        for (JudgedChain result : results) {
-            List<String> disputed = new ArrayList<>(result.lines());
-            disputed.removeAll(first.lines());
-            assertThat(disputed)
-                    .as("the results that differ among the Go peers")
-                    .isEmpty();
-        }
-        for (JudgedChain result : results) {
-            assertThat(result.firstDifference(database, FabricReleases.of(FabricRelease.NEWEST), folder))
+            chain.write(results, name);
+            assertThat(chain.firstDifference(database, FabricReleases.of(release), results))
+                    .as("the first difference from Fabric " + release)
                     .isEmpty();
         }
     }
 
-    private static JudgedChain judge(Cases cases, LoneGoPeer peer) throws InterruptedException {
+    private static JudgedChain judge(Cases cases, LoneGoPeer.Channel peer) throws InterruptedException {
         List<JudgedChain.Case> judged = new ArrayList<>();
         judged.add(new JudgedChain.Case("the genesis block", cases.genesis(), ""));
         for (Cases.Step step : cases.steps()) {
