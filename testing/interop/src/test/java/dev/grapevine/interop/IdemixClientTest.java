@@ -48,7 +48,7 @@ class IdemixClientTest {
 
     @BeforeAll
     void start() {
-        // BFT needs the capability V3_0, under which Fabric refuses Idemix MSPs.
+        // BFT needs the capability V3_0, under which Fabric before v3.1.6 refuses Idemix MSPs.
         network = FabricNetwork.start("idemix-client", Map.of("LAB_ORDERING", "raft"));
         node = network.joinGrapevine();
         all = Stream.<LabPeer>concat(network.goPeers().stream(), Stream.of(node))

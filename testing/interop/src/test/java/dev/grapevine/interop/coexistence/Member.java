@@ -3,6 +3,7 @@ package dev.grapevine.interop.coexistence;
 import dev.grapevine.gossipservice.FileLedger;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
+import dev.grapevine.interop.lab.GoRelease;
 import dev.grapevine.interop.lab.GrapevineNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ final class Member {
                     case GO -> configureGoPeer();
                 });
         variables.put("CORE_PEER_WARMUP_ENABLED", "false");
+        variables.put("CORE_LEDGER_FABRICRELEASE", GoRelease.given().toString());
         if (plan.isLabelled()) {
             variables.put("CORE_PEER_GOSSIP_ZONE", "east");
         }

@@ -170,6 +170,7 @@ final class Operator {
         succeed(offline(List.of(
                 "shadow",
                 "--once",
+                "--fabric-release=" + peer.release(),
                 "--keep-free=0",
                 "--msp-id=Org1MSP",
                 "--dir=" + shadow,

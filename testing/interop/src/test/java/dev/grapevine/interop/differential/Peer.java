@@ -9,7 +9,9 @@ import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.devnet.runner.PeerSpec;
+import dev.grapevine.interop.lab.GoRelease;
 import dev.grapevine.interop.lab.LoneGoPeer;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.Await;
@@ -103,8 +105,14 @@ final class Peer implements AutoCloseable {
                 .variables());
         goVariables.putAll(couchDb);
         configure("peer.warmUp.enabled", false);
+        configure("ledger.fabricRelease", release().toString());
         configure("ledger.backups.rootDir", backups.toString());
         connection = Connection.open(address.toString(), admin.identity(), new TlsFiles(null, null, null));
+    }
+
+    /** Returns the release of the Go peer, if the test has one. */
+    FabricRelease release() {
+        return testbed.goProgram.map(GoRelease::of).orElse(FabricRelease.NEWEST);
     }
 
     /** Sets a key for Grapevine's next start. */

@@ -97,9 +97,7 @@ public final class FabricNetwork implements AutoCloseable {
 
     /** Whether its programs are of v3. */
     public boolean isFabric3() {
-        return Command.succeed(
-                        folder(), Map.of(), List.of(programs().binary("peer").toString(), "version"))
-                .contains("Version: v3");
+        return GoRelease.given().major() == 3;
     }
 
     FabricPrograms programs() {

@@ -125,12 +125,13 @@ public final class GrapevineNode extends LabPeer {
         Await.until(PATIENCE, "the node is up; see " + logFile(network, name()), this::isUp);
     }
 
-    /** Returns the variables for its identity, addresses and directories, which say nothing about how blocks travel. */
+    /** Returns the variables for its identity, addresses, directories and Fabric's release, which say nothing about how blocks travel. */
     public Map<String, String> placement() {
         Path own = organisation().peer(name().substring(0, name().indexOf('.')));
         Path data = data();
         Map<String, String> all = new LinkedHashMap<>();
         all.put("CORE_PEER_ID", name());
+        all.put("CORE_LEDGER_FABRICRELEASE", GoRelease.given().toString());
         all.put("CORE_PEER_NETWORKID", "lab");
         all.put("CORE_PEER_LOCALMSPID", organisation().mspId().name());
         all.put("CORE_PEER_MSPCONFIGPATH", own.resolve("msp").toString());

@@ -1,8 +1,10 @@
 package dev.grapevine.interop.load;
 
 import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.interop.lab.FabricNetwork;
+import dev.grapevine.interop.lab.GoRelease;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.Replay;
@@ -30,8 +32,7 @@ final class FollowedChannel {
     private static final int AT_ONCE = 20;
 
     private final MemoryStateStore state = new MemoryStateStore();
-    private final Replay replay =
-            new Replay(state, StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+    private final Replay replay;
     private final Map<TxValidationCode, Integer> codes = new EnumMap<>(TxValidationCode.class);
     private final List<String> differences = new ArrayList<>();
     private final Path different;
@@ -46,6 +47,16 @@ final class FollowedChannel {
      * @param different where blocks with differences are kept
      */
     FollowedChannel(LabPeer reference, List<LabPeer> others, Path different) {
+        this(reference, others, different, StateDatabase.LEVELDB);
+    }
+
+    FollowedChannel(LabPeer reference, List<LabPeer> others, Path different, StateDatabase database) {
+        this.replay = new Replay(
+                state,
+                database,
+                FabricReleases.of(GoRelease.given()),
+                SignatureProvider.fastest(),
+                ForkJoinPool.commonPool());
         this.different = different;
         this.reference = reference;
         this.others = others;

@@ -36,6 +36,7 @@ final class MutatedTransactions {
     private final Random random;
     private final Mutations mutations;
     private final RandomChanges changes;
+    private final DisputedChanges disputed;
 
     MutatedTransactions(FabricNetwork network, Members members, WorldState state, Random random) {
         Organisation org1 = network.peer0().organisation();
@@ -46,6 +47,35 @@ final class MutatedTransactions {
         this.random = random;
         this.mutations = new Mutations(random);
         this.changes = new RandomChanges(state, random);
+        this.disputed = new DisputedChanges(random);
+    }
+
+    /** Leaves out the unusual keys, which were chosen for LevelDB. */
+    void keepToUsualKeys() {
+        changes.keepToUsualKeys();
+    }
+
+    /** Returns a well-formed transaction to which Fabric's releases may give different results. */
+    ByteString disputed() {
+        SigningIdentity creator = members.creators().get(0);
+        if (random.nextInt(5) == 0) {
+            creator = new Mutated(
+                    creator,
+                    SerializedIdentity.newBuilder()
+                            .setMspid(creator.mspId().name())
+                            .setIdBytes(authority.reissued(user, disputed::withOtherAttributeType))
+                            .build()
+                            .toByteString());
+        }
+        String chaincode = RandomTransactions.CHAINCODES.getFirst();
+        return endorsed(draft(creator, chaincode, disputed.of(chaincode))).toByteString();
+    }
+
+    private TransactionDraft draft(SigningIdentity creator, String chaincode, ChaincodeChanges results) {
+        byte[] nonce = new byte[NONCE_BYTES];
+        random.nextBytes(nonce);
+        return new TransactionDraft(
+                CHANNEL, chaincode, creator, ByteString.copyFrom(nonce), ChaincodeChanges.together(results));
     }
 
     /** Some entries of a block; those that cannot be read come last. */
@@ -70,14 +100,7 @@ final class MutatedTransactions {
             creator = new Mutated(creator, identity(creator, user));
         }
         String chaincode = RandomTransactions.CHAINCODES.get(random.nextInt(RandomTransactions.CHAINCODES.size()));
-        byte[] nonce = new byte[NONCE_BYTES];
-        random.nextBytes(nonce);
-        TransactionDraft draft = new TransactionDraft(
-                CHANNEL,
-                chaincode,
-                creator,
-                ByteString.copyFrom(nonce),
-                ChaincodeChanges.together(changes.of(chaincode)));
+        TransactionDraft draft = draft(creator, chaincode, changes.of(chaincode));
         try {
             return mutant(draft, creator);
         } catch (InvalidProtocolBufferException e) {

@@ -3,11 +3,14 @@ package dev.grapevine.interop.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.interop.lab.CouchDb;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.HandmadeOrderer;
+import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.Await;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A Go peer and our node have blocks from one ordering node that checks nothing, and come to the same verdict about each transaction.
- * There are {@code -Dinterop.mutations} of them.
+ * There are {@code -Dinterop.mutations} of them, and {@code -Dinterop.couchdb=true} gives both peers CouchDB.
  */
 @FabricScenario
 class MutatedTransactionsTest {
@@ -28,10 +31,13 @@ class MutatedTransactionsTest {
     /** Each block begins with some that are not mutated: peers look for the channel in the first one. */
     private static final int GOOD = 20;
 
+    private static final int DISPUTED = 50;
+    private static final boolean COUCHDB = Boolean.getBoolean("interop.couchdb");
+
     private static final Duration SOON = Duration.ofMinutes(3);
 
     @Test
-    void haveTheSameVerdictEverywhere() {
+    void haveTheSameVerdictEverywhere() throws IOException {
         Map<String, String> environment = Map.of(
                 "CORE_PEER_GOSSIP_USELEADERELECTION", "false",
                 "CORE_PEER_GOSSIP_ORGLEADER", "true",
@@ -44,12 +50,19 @@ class MutatedTransactionsTest {
             network.ordering().stop("orderer");
             network.peer1().stop();
             network.peer0OfOrg2().stop();
-            try (HandmadeOrderer orderer = HandmadeOrderer.start(network, 17050)) {
-                network.joinGrapevine();
+            try (HandmadeOrderer orderer = HandmadeOrderer.start(network, 17050);
+                    CouchDb couchDb = COUCHDB ? new CouchDb(network.folder()) : null) {
+                Map<String, String> settings = COUCHDB ? couchDb.variables() : Map.of();
+                if (COUCHDB) {
+                    network.peer0().wipe();
+                    network.peer0().start(settings);
+                }
+                network.joinGrapevine(settings);
                 FollowedChannel channel = new FollowedChannel(
                         network.peer0(),
                         List.of(network.grapevine()),
-                        network.folder().resolve("different"));
+                        network.folder().resolve("different"),
+                        COUCHDB ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
                 Random random = Seed.of("mutated transactions");
                 Members members = Members.of(network);
                 RandomTransactions good = new RandomTransactions(members, channel.state(), random);
@@ -57,10 +70,17 @@ class MutatedTransactionsTest {
                         good.definitions().stream().map(Envelope::toByteString).toList());
                 follow(channel, orderer.height());
                 MutatedTransactions mutated = new MutatedTransactions(network, members, channel.state(), random);
+                if (COUCHDB) {
+                    good.keepToUsualKeys();
+                    mutated.keepToUsualKeys();
+                }
                 for (int done = 0; done < MUTATIONS; done += IN_BLOCK) {
                     List<ByteString> entries = new ArrayList<>();
                     for (int left = GOOD; left > 0; left--) {
                         entries.add(good.next().toByteString());
+                    }
+                    for (int left = DISPUTED; left > 0; left--) {
+                        entries.add(mutated.disputed());
                     }
                     entries.addAll(mutated.next(IN_BLOCK));
                     // The peers validate one block while the next one is made.

@@ -20,6 +20,7 @@ import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GoPeer;
+import dev.grapevine.interop.lab.GoRelease;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.Organisation;
@@ -330,8 +331,8 @@ class ShadowTest {
     }
 
     private Process start(FabricNetwork network, String name, List<String> options) {
-        List<String> words = new ArrayList<>(
-                GrapevineNode.program("shadow", "--dir=" + network.folder().resolve(name)));
+        List<String> words = new ArrayList<>(GrapevineNode.program(
+                "shadow", "--dir=" + network.folder().resolve(name), "--fabric-release=" + GoRelease.given()));
         words.addAll(options);
         try {
             Process shadow = new ProcessBuilder(words)
