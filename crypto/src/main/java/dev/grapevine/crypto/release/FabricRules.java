@@ -2,6 +2,7 @@ package dev.grapevine.crypto.release;
 
 import static dev.grapevine.crypto.release.FabricRules.Change.BOUNDED_PRINCIPALS;
 import static dev.grapevine.crypto.release.FabricRules.Change.GO_1_27_CERTIFICATES;
+import static dev.grapevine.crypto.release.FabricRules.Change.GO_1_27_JSON;
 import static dev.grapevine.crypto.release.FabricRules.Change.JSON_V2;
 import static dev.grapevine.crypto.release.FabricRules.Change.LONE_CONFIGURATION;
 import static dev.grapevine.crypto.release.FabricRules.Change.ML_DSA_IDENTITIES;
@@ -18,13 +19,14 @@ import java.util.Set;
  */
 public enum FabricRules {
     V2_5_16("2.5.0", "2.5.16"),
-    V2_5_17("2.5.17", "2.5.17", GO_1_27_CERTIFICATES, LONE_CONFIGURATION),
+    V2_5_17("2.5.17", "2.5.17", GO_1_27_CERTIFICATES, GO_1_27_JSON, LONE_CONFIGURATION),
     V3_1_5("3.0.0", "3.1.5", V3_LIBRARIES),
     V3_1_6(
             "3.1.6",
             "3.1.6",
             V3_LIBRARIES,
             GO_1_27_CERTIFICATES,
+            GO_1_27_JSON,
             LONE_CONFIGURATION,
             STRICT_IDEMIX,
             NO_NEGATIVE_THRESHOLD,
@@ -44,6 +46,8 @@ public enum FabricRules {
         V3_LIBRARIES,
         /** Certificates are parsed and constrained as by Go 1.27. */
         GO_1_27_CERTIFICATES,
+        /** With CouchDB, a query finds 0 instead of null for a number that is out of range. No code or commit hash depends on it. */
+        GO_1_27_JSON,
         /** A configuration is alone in its block and canonically encoded. */
         LONE_CONFIGURATION,
         /** An Idemix proof must be for its pseudonym, be canonical, and have a signed epoch. */

@@ -5,6 +5,7 @@ import dev.grapevine.base.time.ClaimedTime;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.Replay;
 import dev.grapevine.ledger.chain.KeyModification;
@@ -66,9 +67,20 @@ final class RecordedChannel implements EndorsingChannel, AutoCloseable {
             throw new CommandFailure("cannot store the state of " + name, e);
         }
         this.store = privateData.store();
-        this.indexes =
-                new ChannelIndexes(name, store, settings.database(), settings.queries(), Meters.NONE, Runnable::run);
-        this.replay = new Replay(store, settings.database(), SignatureProvider.fastest(), ForkJoinPool.commonPool());
+        this.indexes = new ChannelIndexes(
+                name,
+                store,
+                settings.database(),
+                Recording.RELEASE.rules(),
+                settings.queries(),
+                Meters.NONE,
+                Runnable::run);
+        this.replay = new Replay(
+                store,
+                settings.database(),
+                FabricReleases.of(Recording.RELEASE),
+                SignatureProvider.fastest(),
+                ForkJoinPool.commonPool());
     }
 
     /** Commits blocks until there are so many. */

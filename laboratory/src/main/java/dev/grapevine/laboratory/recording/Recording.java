@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.state.Height;
@@ -43,6 +44,9 @@ public final class Recording implements AutoCloseable {
             throw new CommandFailure("cannot read cases.zip in " + folder + ", which should be a recording", e);
         }
     }
+
+    /** The release of the recorded peers. */
+    static final FabricRelease RELEASE = FabricRelease.parse("3.1.5");
 
     /** The settings of the recorded peers that show in their answers. */
     public record Settings(StateDatabase database, int totalQueryLimit, QuerySettings queries) {}

@@ -2,6 +2,7 @@ package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.SnapshotWriter;
@@ -68,7 +69,7 @@ public final class ChainSnapshot {
         store.load(new SnapshotPart(entries, ids, collections, List.of()));
         store.finishLoading(savepoint);
         try (StoreView view = store.view()) {
-            SnapshotWriter.write(directory, channel, last, view, database);
+            SnapshotWriter.write(directory, channel, last, view, database, FabricRules.ORIGINAL);
         }
         return directory;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.Message;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.definition.DefinitionKeys;
@@ -173,7 +174,8 @@ class ChannelCheckTest {
                     HandmadeChannel.NAME,
                     new LastBlock(1, hash, hash),
                     state,
-                    StateDatabase.LEVELDB);
+                    StateDatabase.LEVELDB,
+                    FabricRules.ORIGINAL);
         }
         assertThat(findings()).singleElement().asString().contains("WRONG", "from block 2 on", "V2_0");
     }

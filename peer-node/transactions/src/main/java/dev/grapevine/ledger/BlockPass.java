@@ -2,11 +2,13 @@ package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.ledger.conflict.Conflict;
 import dev.grapevine.ledger.conflict.ConflictReasons;
 import dev.grapevine.ledger.conflict.ReadCheck;
 import dev.grapevine.ledger.definition.CollectionHistory;
 import dev.grapevine.ledger.definition.Definitions;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.endorsement.EndorsementCheck;
 import dev.grapevine.ledger.endorsement.EndorsementPolicies;
 import dev.grapevine.ledger.endorsement.PolicyReasons;
@@ -46,7 +48,6 @@ final class BlockPass {
     private final StateStore store;
     private final StateDatabase database;
 
-    @SuppressWarnings("UnusedVariable")
     private final FabricRules release;
 
     private final Definitions definitions;
@@ -61,6 +62,7 @@ final class BlockPass {
     private final List<HistoryEntry> history = new ArrayList<>();
     private final PrivateSets privateSets = new PrivateSets();
     private final Map<Kind, Integer> kinds = new HashMap<>();
+    private boolean hasMetDifference;
 
     BlockPass(
             long number,
@@ -109,7 +111,7 @@ final class BlockPass {
         if (transaction.configuration() == null) {
             rules.requireJudgeable();
             if (transaction.invocation() != null) {
-                reason = judge(transaction, transaction.invocation(), rules);
+                reason = judge(transaction, asRead(transaction.invocation()), rules);
             }
         }
         ByteString configuration = transaction.configuration();
@@ -134,7 +136,7 @@ final class BlockPass {
         // A conflict can be explained without a signature check.
         if (invocation != null
                 && (code == TxValidationCode.MVCC_READ_CONFLICT || code == TxValidationCode.PHANTOM_READ_CONFLICT)) {
-            Reason reason = conflict(invocation);
+            Reason reason = conflict(asRead(invocation));
             if (reason != null && reason.code() == code) {
                 reasons.put(ids.size(), reason);
             }
@@ -178,8 +180,26 @@ final class BlockPass {
             return new Reason(
                     TxValidationCode.DUPLICATE_TXID, "Transaction " + first + " of the same block has the same ID.");
         }
-        Reason refusal = database == StateDatabase.COUCHDB ? CouchDbRules.refusal(invocation.changes()) : null;
+        Reason refusal = database == StateDatabase.COUCHDB ? refusalOfCouchDb(invocation) : null;
         return refusal == null ? conflict(invocation) : refusal;
+    }
+
+    /** The invocation as this release reads it. The releases agree on its writes and endorsements. */
+    private Invocation asRead(Invocation invocation) {
+        Invocation inV2 = invocation.inV2();
+        hasMetDifference |= inV2 != null;
+        return inV2 == null || release.has(Change.V3_LIBRARIES) ? invocation : inV2;
+    }
+
+    /** The second library refuses only what the first refuses, so a transaction that can be stored is scanned once. */
+    private @Nullable Reason refusalOfCouchDb(Invocation invocation) {
+        Reason first = CouchDbRules.refusal(invocation.changes(), JsonLibrary.FIRST);
+        if (first == null) {
+            return null;
+        }
+        Reason second = CouchDbRules.refusal(invocation.changes(), JsonLibrary.SECOND);
+        hasMetDifference |= second == null;
+        return release.has(Change.JSON_V2) ? second : first;
     }
 
     private @Nullable Reason conflict(Invocation invocation) {
@@ -204,10 +224,11 @@ final class BlockPass {
 
     /**
      * Whether a value or a message that this pass has met might give another code or commit hash under another release's rules. It is false for
-     * ordinary data. The answer is complete after {@link #outcome}.
+     * ordinary data. The answer is complete after the last transaction.
      */
     boolean dependsOnRelease() {
-        return database == StateDatabase.COUCHDB && updates.updates().changesOnlyMetadata();
+        return hasMetDifference
+                || (database == StateDatabase.COUCHDB && updates.updates().dependOnJsonLibrary());
     }
 
     /** The result of the block, once all its transactions have been decided. */
@@ -220,7 +241,8 @@ final class BlockPass {
                 block,
                 filter,
                 hashed
-                        ? CommitHash.of(filter, updates.updates().asHashedWith(database), previousHash)
+                        ? CommitHash.of(
+                                filter, updates.updates().asHashedWith(database, JsonLibrary.of(release)), previousHash)
                         : ByteString.EMPTY,
                 ids,
                 updates.updates(),

@@ -116,7 +116,12 @@ public final class Replay {
         }
         try (StoreView view = store.view()) {
             return SnapshotWriter.write(
-                    folder, validator.rules().config().channel(), LastBlock.of(last), view, database);
+                    folder,
+                    validator.rules().config().channel(),
+                    LastBlock.of(last),
+                    view,
+                    database,
+                    validator.rules().config().rules());
         }
     }
 }

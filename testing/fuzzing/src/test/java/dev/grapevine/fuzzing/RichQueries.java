@@ -4,6 +4,7 @@ import static dev.grapevine.ledger.query.MemoryDocuments.json;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.ledger.query.MemoryDocuments;
@@ -36,7 +37,8 @@ final class RichQueries {
 
     /** Returns the bookmark of the page; empty if the query is refused. */
     private static String page(Documents documents, ByteString query, String bookmark, int size) {
-        try (QueryCursor cursor = new QueryCursor(Query.parse(query, bookmark), documents, 2, size)) {
+        try (QueryCursor cursor =
+                new QueryCursor(Query.parse(query, bookmark, JsonLibrary.FIRST), documents, 2, size)) {
             while (cursor.next()) {
                 ByteString unused = cursor.value();
             }
@@ -76,7 +78,7 @@ final class RichQueries {
     }
 
     static Target index() {
-        Document document = new Document(KEY, json("{'a':1,'b':'x','c':{'d':[]},'e':[null]}"));
+        Document document = new Document(KEY, json("{'a':1,'b':'x','c':{'d':[]},'e':[null]}"), JsonLibrary.FIRST);
         return new Target(
                 RandomQueries.INDEXES.stream().map(MemoryDocuments::json).toList(), input -> {
                     IndexDefinition index;
@@ -97,9 +99,11 @@ final class RichQueries {
                         .map(MemoryDocuments::json)
                         .toList(),
                 input -> {
-                    Document document = new Document(KEY, Document.normalForm(input));
-                    for (IndexDefinition index : INDEXES) {
-                        String unused = "" + index.admits(document) + index.entry(KEY, document);
+                    for (JsonLibrary library : JsonLibrary.values()) {
+                        Document document = new Document(KEY, Document.normalForm(input, library), library);
+                        for (IndexDefinition index : INDEXES) {
+                            String unused = "" + index.admits(document) + index.entry(KEY, document);
+                        }
                     }
                 });
     }

@@ -8,8 +8,11 @@ import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.InstalledPackages;
 import dev.grapevine.chaincode.install.PackageIndexes;
+import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.IndexCatalog.Declaration;
+import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.ledger.simulator.DocumentState;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import java.io.IOException;
@@ -134,6 +137,7 @@ public final class IndexDeclarations {
         Set<String> collections = collections(chaincode.name(), state);
         List<PackageId> earlier = earlierPackages(channel, chaincode, known.sequence(), state);
         long height = state.height();
+        JsonLibrary library = state.documents().orElseThrow().library();
         return of(chaincode.packageId()).thenApply(current -> {
             List<IndexCatalog.Index> indexes = new ArrayList<>();
             earlier.forEach(
@@ -151,9 +155,23 @@ public final class IndexDeclarations {
                             chaincode.name(),
                             collection));
             indexes.removeIf(index -> !index.collection().isEmpty() && !collections.contains(index.collection()));
+            indexes.removeIf(index -> isUnreadable(index.definition(), library, channel, chaincode.name()));
             catalog.get().declare(chaincode.name(), new Declaration(chaincode.sequence(), packageId, height, indexes));
             return true;
         });
+    }
+
+    /** A package serves all channels, and only the channel's release says how strictly its files are read. */
+    private static boolean isUnreadable(IndexDefinition index, JsonLibrary library, String channel, String chaincode) {
+        boolean isUnreadable = !Document.isObject(index.source(), library);
+        if (isUnreadable) {
+            log.error(
+                    "Index definition repeats a name or is not valid Unicode, and is skipped as on the channel's Go peers: channel={} chaincode={} index={}",
+                    channel,
+                    chaincode,
+                    index);
+        }
+        return isUnreadable;
     }
 
     private static Set<String> collections(String chaincode, LedgerMoment state) {

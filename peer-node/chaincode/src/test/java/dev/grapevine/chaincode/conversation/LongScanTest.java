@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.IndexDefinition;
@@ -165,6 +166,11 @@ class LongScanTest implements DocumentState, Documents {
     @Override
     public ByteString readByKey(Space space, ByteString key, StateEntry entry) {
         return entry.value();
+    }
+
+    @Override
+    public JsonLibrary library() {
+        return JsonLibrary.FIRST;
     }
 
     @Override

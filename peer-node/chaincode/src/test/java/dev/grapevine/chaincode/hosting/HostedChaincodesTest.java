@@ -22,6 +22,7 @@ import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.simulator.DocumentState;
@@ -53,6 +54,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** From proposals to processes: a peer's chaincodes with real threads and sockets, on a channel in memory. */
 @Tag("system")
@@ -179,7 +182,7 @@ class HostedChaincodesTest {
                         .resolve("index.json"),
                 index("released"));
         IndexCatalog catalog = new IndexCatalog(Map.of(), () -> {});
-        channel.documents = Optional.of(new OnlyCatalog(catalog));
+        channel.documents = Optional.of(new OnlyCatalog(catalog, JsonLibrary.FIRST));
 
         start(TestHost.ANY_PORT, true, builders.running(ScriptedBuilders.RUN));
 
@@ -188,6 +191,23 @@ class HostedChaincodesTest {
                 .map(index -> index.definition().names().get(1))
                 .containsExactly("unbuilt", "released");
         assertThat(builders.calls()).as("the builds").containsOnlyOnce("plain build");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FIRST, 2", "SECOND, 1"})
+    void theSecondJsonLibrarySkipsADefinitionThatRepeatsAName(JsonLibrary library, int indexes) throws IOException {
+        ChaincodePackage source = new TestArchive()
+                .file("META-INF/statedb/couchdb/indexes/once.json", index("once"))
+                .file("META-INF/statedb/couchdb/indexes/twice.json", index("twice\", \"name\": \"again"))
+                .asPackage("golang", "shop");
+        host.packages.add(source);
+        channel.commit("shop", "escc", source.id());
+        IndexCatalog catalog = new IndexCatalog(Map.of(), () -> {});
+        channel.documents = Optional.of(new OnlyCatalog(catalog, library));
+
+        start(TestHost.ANY_PORT, true, builders.running(ScriptedBuilders.RUN));
+
+        eventually(() -> assertThat(catalog.of("shop").indexes()).hasSize(indexes));
     }
 
     private static ChaincodePackage withIndex(String name) {
@@ -201,7 +221,7 @@ class HostedChaincodesTest {
     }
 
     /** The documents of a channel in which no query runs. */
-    private record OnlyCatalog(IndexCatalog catalog) implements DocumentState {
+    private record OnlyCatalog(IndexCatalog catalog, JsonLibrary library) implements DocumentState {
         @Override
         public Documents in(Space space) {
             throw new UnsupportedOperationException();
@@ -222,7 +242,7 @@ class HostedChaincodesTest {
     void nothingIsBuiltOrLaunchedWhileThePeerStarts() throws IOException {
         host.packages.add(SHOP);
         channel.commit("shop", "escc", SHOP.id());
-        channel.documents = Optional.of(new OnlyCatalog(new IndexCatalog(Map.of(), () -> {})));
+        channel.documents = Optional.of(new OnlyCatalog(new IndexCatalog(Map.of(), () -> {}), JsonLibrary.FIRST));
         create(TestHost.ANY_PORT, true, builders.running(ScriptedBuilders.RUN));
 
         peer.review();

@@ -76,7 +76,11 @@ final class PageRead<T> implements MomentTask.Work<QueryPage<T>> {
         Documents documents = moment.documents()
                 .orElseThrow(() -> new ReadRefusedException("rich queries need ledger.state.stateDatabase: CouchDB"))
                 .in(space);
-        return new QueryCursor(Query.parse(ByteString.copyFromUtf8(text), bookmark), documents, pageSize, pageSize)
+        return new QueryCursor(
+                        Query.parse(ByteString.copyFromUtf8(text), bookmark, documents.library()),
+                        documents,
+                        pageSize,
+                        pageSize)
                 .withoutLoss();
     }
 

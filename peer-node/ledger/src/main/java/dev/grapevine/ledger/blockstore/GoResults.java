@@ -75,7 +75,7 @@ public record GoResults(BlockStore store) {
         // Even the hash of the first block may have come from another peer.
         return previous.isEmpty() && own.number() > 1
                 ? Optional.empty()
-                : Optional.of(CommitHash.of(own.codes(), own.updates().asHashedWith(database), previous));
+                : Optional.of(CommitHash.of(own.codes(), own.updates(), previous));
     }
 
     /** Reads the codes and the commit hash in the metadata of a Go peer's block. The result is empty if the codes are incomplete. */

@@ -42,6 +42,7 @@ public record ChannelStores(RocksStateStore state, @Nullable PrivateTables priva
                 channel,
                 state,
                 settings.database(),
+                settings.rules(channel),
                 settings.queries(),
                 meters,
                 Pool.LEDGER_INDEXES.ofChannel(channel.name()));

@@ -195,7 +195,8 @@ final class Validation {
      * @param folder where requests are kept
      */
     SnapshotRequests snapshots(SnapshotExport export, Path folder) {
-        return new SnapshotRequests(channel, settings.database(), chain, state, export, folder);
+        return new SnapshotRequests(
+                channel, settings.database(), settings.rules(channel), chain, state, export, folder);
     }
 
     /**

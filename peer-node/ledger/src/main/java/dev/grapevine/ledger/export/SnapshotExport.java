@@ -2,6 +2,7 @@ package dev.grapevine.ledger.export;
 
 import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.base.time.Pool;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
 import dev.grapevine.ledger.snapshot.LastBlock;
@@ -45,11 +46,11 @@ public final class SnapshotExport implements AutoCloseable {
      * @param copy the database of the channel as it was after the block
      * @param done told when there is nothing left to do, the snapshot being written or impossible to write
      */
-    void write(ChannelId channel, StateDatabase database, long block, Path copy, Runnable done) {
+    void write(ChannelId channel, StateDatabase database, FabricRules rules, long block, Path copy, Runnable done) {
         try {
             writer.execute(() -> {
                 if (FileLookup.existsUnchecked(copy)) {
-                    export(channel, database, block, copy);
+                    export(channel, database, rules, block, copy);
                 }
                 if (!writer.isShutdown()) {
                     done.run();
@@ -60,10 +61,10 @@ public final class SnapshotExport implements AutoCloseable {
         }
     }
 
-    private void export(ChannelId channel, StateDatabase database, long block, Path copy) {
+    private void export(ChannelId channel, StateDatabase database, FabricRules rules, long block, Path copy) {
         try {
             DatabaseCopy.complete(copy);
-            Path written = write(channel, database, block, copy);
+            Path written = write(channel, database, rules, block, copy);
             LOG.info("Snapshot completed: channel={} block={} directory={}", channel, block, written);
         } catch (IOException | RuntimeException e) {
             if (writer.isShutdown()) {
@@ -79,7 +80,8 @@ public final class SnapshotExport implements AutoCloseable {
         }
     }
 
-    private Path write(ChannelId channel, StateDatabase database, long block, Path copy) throws IOException {
+    private Path write(ChannelId channel, StateDatabase database, FabricRules rules, long block, Path copy)
+            throws IOException {
         try (BlockStore chain = BlockStore.open(channel, copy);
                 StoreView view = new RocksStateStore(chain).view()) {
             long height = view.savepoint().height();
@@ -88,7 +90,8 @@ public final class SnapshotExport implements AutoCloseable {
                 throw new IOException("the copy of the ledger holds the state after block " + (height - 1));
             }
             LastBlock last = chain.lastBlock(block);
-            return folders.write(channel, block, folder -> SnapshotWriter.write(folder, channel, last, view, database));
+            return folders.write(
+                    channel, block, folder -> SnapshotWriter.write(folder, channel, last, view, database, rules));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.export;
 import dev.grapevine.base.Printable;
 import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Operation;
@@ -46,6 +47,7 @@ public final class SnapshotRequests {
 
     private final ChannelId channel;
     private final StateDatabase database;
+    private final FabricRules rules;
     private final BlockStore chain;
     private final RocksStateStore state;
     private final SnapshotExport export;
@@ -59,12 +61,14 @@ public final class SnapshotRequests {
     public SnapshotRequests(
             ChannelId channel,
             StateDatabase database,
+            FabricRules rules,
             BlockStore chain,
             RocksStateStore state,
             SnapshotExport export,
             Path folder) {
         this.channel = channel;
         this.database = database;
+        this.rules = rules;
         this.chain = chain;
         this.state = state;
         this.export = export;
@@ -145,7 +149,7 @@ public final class SnapshotRequests {
     }
 
     private void export(long block) {
-        export.write(channel, database, block, copy(block), () -> state.exclusively(() -> forget(block)));
+        export.write(channel, database, rules, block, copy(block), () -> state.exclusively(() -> forget(block)));
     }
 
     private void forget(long block) {

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.index;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -19,8 +20,10 @@ final class CachedReads implements StateParticipant {
     private final ByteString channel;
     private final RocksStateStore state;
     private final ReadCache cache;
+    private final JsonLibrary library;
 
-    CachedReads(ChannelId channel, RocksStateStore state, ReadCache cache) {
+    CachedReads(ChannelId channel, RocksStateStore state, ReadCache cache, JsonLibrary library) {
+        this.library = library;
         this.channel = ByteString.copyFromUtf8(channel.name());
         this.state = state;
         this.cache = cache;
@@ -38,7 +41,7 @@ final class CachedReads implements StateParticipant {
         long fingerprint = fingerprint(space, space.isPublic() ? key : Sha256.of(key));
         return cache.read(fingerprint, entry.version(), entry.value().size())
                 ? entry.value()
-                : Document.normalForm(entry.value());
+                : Document.normalForm(entry.value(), library);
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.grapevine.ledger.index;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_INDEXES_BUILDING;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.QueryExecution;
@@ -37,6 +39,7 @@ public final class ChannelIndexes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelIndexes.class);
 
     private final ChannelId channel;
+    private final JsonLibrary library;
     private final int batchSize;
     private final QueryReports reports;
     private final Executor builds;
@@ -55,24 +58,28 @@ public final class ChannelIndexes implements AutoCloseable {
      * Registers with a state, behind the participant that reports private values. Indexes that exist are maintained whatever the state database
      * is, so that they are right when CouchDB is configured again.
      *
+     * @param rules the current ones. An index that was built for another JSON library is built again
      * @param builds runs the builds, one task at a time; it may block on the disk
      */
     public ChannelIndexes(
             ChannelId channel,
             RocksStateStore state,
             StateDatabase database,
+            FabricRules rules,
             QuerySettings settings,
             Meters meters,
             Executor builds) {
         this.channel = channel;
+        this.library = JsonLibrary.of(rules);
         this.batchSize = settings.batchSize();
         this.reports = new QueryReports(channel, meters);
         this.builds = builds;
         this.building = LEDGER_INDEXES_BUILDING.in(meters, channel.name());
         this.catalog = new IndexCatalog(state.chain().use(IndexNotes::declarations), this::build);
         MaintainedIndexes maintained = new MaintainedIndexes(state, this::resume);
-        this.builder = new IndexBuilder(channel, state, catalog, maintained);
-        this.reads = database == StateDatabase.COUCHDB ? new CachedReads(channel, state, settings.cache()) : null;
+        this.builder = new IndexBuilder(channel, state, catalog, maintained, library);
+        this.reads =
+                database == StateDatabase.COUCHDB ? new CachedReads(channel, state, settings.cache(), library) : null;
         state.register(maintained);
         if (reads != null) {
             state.register(reads);
@@ -88,6 +95,10 @@ public final class ChannelIndexes implements AutoCloseable {
 
     public IndexCatalog catalog() {
         return catalog;
+    }
+
+    JsonLibrary library() {
+        return library;
     }
 
     private void build() {
@@ -186,6 +197,11 @@ public final class ChannelIndexes implements AutoCloseable {
         @Override
         public ByteString readByKey(Space space, ByteString key, StateEntry entry) {
             return cached.read(space, key, entry);
+        }
+
+        @Override
+        public JsonLibrary library() {
+            return library;
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.index;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.IndexCatalog.Declaration;
 import dev.grapevine.ledger.query.IndexDefinition;
@@ -42,10 +43,17 @@ final class IndexBuilder {
     private final RocksStateStore state;
     private final IndexCatalog catalog;
     private final MaintainedIndexes maintained;
+    private final JsonLibrary library;
     /** The collections whose keys somebody has read in order. */
     private final Set<Space> ordered = ConcurrentHashMap.newKeySet();
 
-    IndexBuilder(ChannelId channel, RocksStateStore state, IndexCatalog catalog, MaintainedIndexes maintained) {
+    IndexBuilder(
+            ChannelId channel,
+            RocksStateStore state,
+            IndexCatalog catalog,
+            MaintainedIndexes maintained,
+            JsonLibrary library) {
+        this.library = library;
         this.channel = channel;
         this.state = state;
         this.catalog = catalog;
@@ -70,7 +78,7 @@ final class IndexBuilder {
             // A primary index stays although nobody has asked for it since the start, unless its layout is outdated.
             if (missing.remove(index.id()) == null
                     && !index.id()
-                            .equals(StoredIndex.of(index.space(), IndexDefinition.PRIMARY)
+                            .equals(StoredIndex.of(index.space(), IndexDefinition.PRIMARY, library)
                                     .id())) {
                 maintained.drop(index);
             }
@@ -81,12 +89,12 @@ final class IndexBuilder {
 
     private Map<ByteString, StoredIndex> wanted(Map<String, Declaration> declarations) {
         List<StoredIndex> indexes = new ArrayList<>();
-        ordered.forEach(collection -> indexes.add(StoredIndex.of(collection, IndexDefinition.PRIMARY)));
+        ordered.forEach(collection -> indexes.add(StoredIndex.of(collection, IndexDefinition.PRIMARY, library)));
         declarations.forEach((chaincode, declaration) -> {
             for (IndexCatalog.Index index : declaration.indexes()) {
                 Space space =
                         new Space(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(index.collection()));
-                indexes.add(StoredIndex.of(space, index.definition()));
+                indexes.add(StoredIndex.of(space, index.definition(), library));
             }
         });
         Map<ByteString, StoredIndex> byId = new HashMap<>();
@@ -137,7 +145,7 @@ final class IndexBuilder {
                         StateWrite.Value value = values.decode(position, row);
                         if (value != null) {
                             Document document = MaintainedIndexes.document(
-                                    value, index.definition().isPrimary());
+                                    value, index.definition().isPrimary(), index.library());
                             index.update(write, value, null, document, index.hasCopies() ? hashes.at(position) : null);
                         }
                         room[0] -= Math.max(row.length, value == null ? SKIPPED_BYTES : SLICE_BYTES / SLICE);

@@ -65,7 +65,7 @@ final class IndexNotes {
         List<StoredIndex> indexes = new ArrayList<>();
         TableRows.each(open, Table.NOTES, MAINTAINED.toByteArray(), (key, row) -> {
             List<ByteString> fields = split(row);
-            indexes.add(new StoredIndex(
+            indexes.add(StoredIndex.withId(
                     ByteString.copyFrom(key).substring(MAINTAINED.size()),
                     new Space(fields.get(0), fields.get(1)),
                     fields.get(2).isEmpty() ? IndexDefinition.PRIMARY : IndexDefinition.parse(fields.get(2))));

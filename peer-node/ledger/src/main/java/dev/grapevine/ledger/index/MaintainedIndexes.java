@@ -2,6 +2,7 @@ package dev.grapevine.ledger.index;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -139,11 +140,28 @@ final class MaintainedIndexes implements StateParticipant {
             StateWrite.Value after,
             @Nullable StateEntry hashed)
             throws RocksDBException {
+        for (JsonLibrary library : JsonLibrary.values()) {
+            List<StoredIndex> alike =
+                    indexes.stream().filter(index -> index.library() == library).toList();
+            if (!alike.isEmpty()) {
+                update(write, alike, library, before, after, hashed);
+            }
+        }
+    }
+
+    private static void update(
+            StateWrite write,
+            List<StoredIndex> indexes,
+            JsonLibrary library,
+            StateWrite.@Nullable Value before,
+            StateWrite.Value after,
+            @Nullable StateEntry hashed)
+            throws RocksDBException {
         // The order of the keys does not depend on the values, which then need not be parsed.
         boolean keysOnly = indexes.stream().allMatch(index -> index.definition().isPrimary());
         // The old document is released before the new one is parsed.
-        List<Optional<ByteString>> old = entries(indexes, after.key(), document(before, keysOnly));
-        Document current = document(after, keysOnly);
+        List<Optional<ByteString>> old = entries(indexes, after.key(), document(before, keysOnly, library));
+        Document current = document(after, keysOnly, library);
         for (int index = 0; index < indexes.size(); index++) {
             indexes.get(index).update(write, after, old.get(index).orElse(null), current, hashed);
         }
@@ -158,9 +176,9 @@ final class MaintainedIndexes implements StateParticipant {
                 .toList();
     }
 
-    static @Nullable Document document(StateWrite.@Nullable Value value, boolean keysOnly) {
+    static @Nullable Document document(StateWrite.@Nullable Value value, boolean keysOnly, JsonLibrary library) {
         return value == null || value.value().isEmpty()
                 ? null
-                : new Document(value.key(), keysOnly ? ByteString.EMPTY : value.value());
+                : new Document(value.key(), keysOnly ? ByteString.EMPTY : value.value(), library);
     }
 }

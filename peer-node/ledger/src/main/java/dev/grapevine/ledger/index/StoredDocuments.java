@@ -2,6 +2,7 @@ package dev.grapevine.ledger.index;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.ledger.query.QueryExecution;
@@ -46,6 +47,11 @@ final class StoredDocuments implements Documents {
     }
 
     @Override
+    public JsonLibrary library() {
+        return channel.library();
+    }
+
+    @Override
     public List<IndexDefinition> indexes() {
         return channel.catalog().in(space);
     }
@@ -55,7 +61,7 @@ final class StoredDocuments implements Documents {
         if (definition.isPrimary() && space.isPublic()) {
             return Optional.of(rows(span));
         }
-        StoredIndex index = StoredIndex.of(space, definition);
+        StoredIndex index = StoredIndex.of(space, definition, library());
         if (!IndexNotes.isComplete(snapshot, index)) {
             channel.missed(index);
             return Optional.empty();
@@ -67,7 +73,7 @@ final class StoredDocuments implements Documents {
     private Map<ByteString, KeyedEntry> lateEntries(IndexDefinition index) {
         Map<ByteString, KeyedEntry> entries = new HashMap<>();
         for (KeyedEntry arrived : late.values()) {
-            Document document = new Document(arrived.key(), arrived.entry().value());
+            Document document = new Document(arrived.key(), arrived.entry().value(), library());
             ByteString entry = index.admits(document) ? index.entry(arrived.key(), document) : null;
             if (entry != null) {
                 entries.put(entry, arrived);

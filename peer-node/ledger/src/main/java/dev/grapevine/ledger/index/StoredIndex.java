@@ -4,6 +4,7 @@ import com.google.common.primitives.Ints;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
@@ -11,6 +12,7 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateWrite;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -18,9 +20,10 @@ import org.rocksdb.RocksDBException;
  * The entries of an index in the database. A row's key is the index's id followed by the entry; its value is the length of the document's key,
  * with which the entry ends. A {@link PrimaryRow} has more.
  *
- * @param id follows from the space and the layout, so definitions that differ only in their names share their entries
+ * @param id follows from the space, the layout and the library, so definitions that differ only in their names share their entries
+ * @param library gives the documents their fields. A primary index does not depend on it, and always has the first
  */
-record StoredIndex(ByteString id, Space space, IndexDefinition definition) {
+record StoredIndex(ByteString id, Space space, IndexDefinition definition, JsonLibrary library) {
     private static final int HASH_BYTES = 8;
     private static final ByteString BEFORE_ALL = ByteString.fromHex("00");
     private static final ByteString ENTRIES = ByteString.fromHex("01");
@@ -29,10 +32,28 @@ record StoredIndex(ByteString id, Space space, IndexDefinition definition) {
     /** Up to format 13 this was empty, and the rows had no copies. */
     private static final String PRIMARY_LAYOUT = "copies";
 
-    static StoredIndex of(Space space, IndexDefinition definition) {
-        String layout = definition.isPrimary() ? PRIMARY_LAYOUT : definition.layout();
+    static StoredIndex of(Space space, IndexDefinition definition, JsonLibrary current) {
+        JsonLibrary library = definition.isPrimary() ? JsonLibrary.FIRST : current;
+        String layout = definition.isPrimary() ? PRIMARY_LAYOUT : definition.layout() + suffix(library);
         ByteString hash = Sha256.of(space.qualifiedName(), ENTRIES, ByteString.copyFromUtf8(layout));
-        return new StoredIndex(ENTRIES.concat(hash.substring(0, HASH_BYTES)), space, definition);
+        return new StoredIndex(ENTRIES.concat(hash.substring(0, HASH_BYTES)), space, definition, library);
+    }
+
+    /** An index that is in the database. It keeps the library that it was built with, until it is dropped. */
+    static StoredIndex withId(ByteString id, Space space, IndexDefinition definition) {
+        return Stream.of(JsonLibrary.values())
+                .map(library -> of(space, definition, library))
+                .filter(index -> index.id.equals(id))
+                .findFirst()
+                .orElseGet(() -> new StoredIndex(id, space, definition, JsonLibrary.FIRST));
+    }
+
+    private static String suffix(JsonLibrary library) {
+        return switch (library) {
+            case FIRST -> "";
+            case FIRST_OF_GO_1_27 -> " json 1.27";
+            case SECOND -> " json v2";
+        };
     }
 
     Table table() {

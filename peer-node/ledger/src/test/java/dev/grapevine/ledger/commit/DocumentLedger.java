@@ -155,7 +155,8 @@ final class DocumentLedger implements AutoCloseable {
     /** Waits until a query that sorts by {@code v} reads an index. */
     void awaitIndex() {
         await(() -> read(documents -> {
-            try (QueryCursor cursor = new QueryCursor(Query.parse(json(SORTED), ""), documents, 1_000, 0)) {
+            try (QueryCursor cursor =
+                    new QueryCursor(Query.parse(json(SORTED), "", documents.library()), documents, 1_000, 0)) {
                 return cursor.execution().access() == Access.INDEX;
             }
         }));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Syncs;
 import dev.grapevine.base.time.EventLoop;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.access.ChannelLedger;
@@ -180,7 +181,8 @@ class LedgerOfSnapshotTest {
                     RecordedChain.CHANNEL,
                     LastBlock.of(RECORDED.get(FIRST + 9).getHeader()),
                     view,
-                    StateDatabase.LEVELDB);
+                    StateDatabase.LEVELDB,
+                    FabricRules.ORIGINAL);
         }
         append(FIRST + 10, RECORDED.size());
         assertThat(snapshots().submit(0).value()).isEqualTo(RECORDED.size() - 1);

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.Replay;
@@ -131,7 +132,8 @@ class StateCrashTest {
                                 RecordedChain.CHANNEL,
                                 LastBlock.of(RECORDED.get(height - 1).getHeader()),
                                 view,
-                                StateDatabase.LEVELDB))
+                                StateDatabase.LEVELDB,
+                                FabricRules.ORIGINAL))
                         .as("snapshot after %d blocks", height)
                         .isEqualTo(expected.after(height));
             }

@@ -16,6 +16,7 @@ import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.ReasonCheck;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.endorsement.Signatures;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.ReadWriteSet;
@@ -245,7 +246,8 @@ class ReasonTest {
                 ByteString.EMPTY);
 
         Reason reason = CouchDbRules.refusal(
-                new ReadWriteSet(List.of(new ReadWriteSet.Namespace(reserved, keys, List.of(), List.of()))));
+                new ReadWriteSet(List.of(new ReadWriteSet.Namespace(reserved, keys, List.of(), List.of()))),
+                JsonLibrary.FIRST);
 
         assertThat(reason.code()).isEqualTo(TxValidationCode.INVALID_WRITESET);
         assertThat(reason.text()).startsWith("The explanation has failed");

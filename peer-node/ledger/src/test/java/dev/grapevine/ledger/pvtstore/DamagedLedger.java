@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.base.time.VirtualTime;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.Manifest;
@@ -92,7 +93,8 @@ record DamagedLedger(Path data) {
                         NAME,
                         channel.chain.lastBlock(channel.height() - 1),
                         view,
-                        StateDatabase.LEVELDB);
+                        StateDatabase.LEVELDB,
+                        FabricRules.ORIGINAL);
             }
             write(channel, KEYS - 2, KEYS);
             channel.chain.sync();

@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.query.MemoryDocuments;
@@ -67,7 +69,8 @@ class IndexTest {
 
     private QueryExecution execute(Space space, String query) {
         return peer.read(space, documents -> {
-            try (QueryCursor cursor = new QueryCursor(Query.parse(json(query), ""), documents, 1_000, 0)) {
+            try (QueryCursor cursor =
+                    new QueryCursor(Query.parse(json(query), "", documents.library()), documents, 1_000, 0)) {
                 while (cursor.next()) {
                     assertThat(cursor.value().isEmpty()).isFalse();
                 }
@@ -99,6 +102,49 @@ class IndexTest {
                 .extracting(QueryExecution::access, QueryExecution::documentsRead, QueryExecution::results)
                 .containsExactly(Access.INDEX, 6L, 6L);
         assertThat(execute(PUBLIC, SORTED).documentsRead()).isEqualTo(2_499);
+    }
+
+    private void restart(FabricRules rules) {
+        close();
+        peer = new IndexedChannel(folder, rules);
+    }
+
+    private void assertSorted(Access access, String... expected) {
+        for (Space space : List.of(PUBLIC, OURS)) {
+            assertThat(peer.<List<String>>read(space, documents -> keys(documents, SORTED)))
+                    .containsExactly(expected);
+            assertThat(execute(space, SORTED))
+                    .extracting(QueryExecution::access, QueryExecution::documentsRead)
+                    .containsExactly(access, (long) expected.length);
+        }
+    }
+
+    private void write(int skipped, String key, String value) {
+        peer.channel.skipping(skipped).commit(peer.channel.propose(basic().write(key, value)));
+        peer.channel.write("ours", set(key, value));
+    }
+
+    @Test
+    void anIndexIsBuiltAgainForAReleaseWithAnotherJsonLibrary() {
+        peer.declare(BY_V);
+        peer.build();
+        write(0, "plain", value(2));
+        write(0, "twice", "{\"v\":1,\"v\":3}");
+        assertSorted(Access.INDEX, "plain", "twice");
+
+        // The old index is not dropped before the next restart, so it must stay right for its own release.
+        restart(FabricRules.V3_1_6);
+        write(10, "twice", "{\"v\":0,\"v\":4}");
+        assertSorted(Access.SORTED_SCAN, "twice", "plain");
+        restart(FabricRules.V3_1_5);
+        assertSorted(Access.INDEX, "plain", "twice");
+
+        restart(FabricRules.V3_1_6);
+        peer.build();
+        assertSorted(Access.INDEX, "twice", "plain");
+        restart(FabricRules.V3_1_6);
+        write(20, "twice", "{\"v\":5,\"v\":1}");
+        assertSorted(Access.INDEX, "plain", "twice");
     }
 
     @Test
@@ -262,7 +308,7 @@ class IndexTest {
         // piece.
         List<ByteString> traces = new ArrayList<>(List.of(copyFromUtf8("marked-key")));
         values.forEach(value -> traces.add(MemoryDocuments.index(BY_V)
-                .entry(ByteString.EMPTY, new Document(ByteString.EMPTY, copyFromUtf8(value)))
+                .entry(ByteString.EMPTY, new Document(ByteString.EMPTY, copyFromUtf8(value), JsonLibrary.FIRST))
                 .substring(4, 16)));
         for (ByteString trace : traces) {
             assertThat(filesWith(trace)).isNotEmpty();

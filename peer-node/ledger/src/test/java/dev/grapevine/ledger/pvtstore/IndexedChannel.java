@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.index.ChannelIndexes;
 import dev.grapevine.ledger.index.QuerySettings;
@@ -27,11 +28,16 @@ final class IndexedChannel implements AutoCloseable {
     private int writesLeft = Integer.MAX_VALUE;
 
     IndexedChannel(Path folder) {
+        this(folder, FabricRules.ORIGINAL);
+    }
+
+    IndexedChannel(Path folder, FabricRules rules) {
         channel = new PrivateDataChannel(folder, 1000);
         indexes = new ChannelIndexes(
                 HandmadeChannel.NAME,
                 channel.store,
                 StateDatabase.COUCHDB,
+                rules,
                 QuerySettings.defaults(),
                 channel.meters,
                 builds::add);

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Query;
 import dev.grapevine.ledger.query.QueryCursor;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -82,7 +83,10 @@ class LargeValueReadTest {
 
     private static QueryCursor cursor(LedgerMoment moment, Space space, String query) {
         return new QueryCursor(
-                Query.parse(json(query), ""), moment.documents().orElseThrow().in(space), 1_000, 0);
+                Query.parse(json(query), "", JsonLibrary.FIRST),
+                moment.documents().orElseThrow().in(space),
+                1_000,
+                0);
     }
 
     private List<String> query(Space space, String query) {

@@ -9,6 +9,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
@@ -374,7 +375,12 @@ final class PrivateDataChannel implements AutoCloseable {
         ByteString hash = Sha256.of(ByteString.EMPTY);
         try (StoreView view = store.view()) {
             return SnapshotWriter.write(
-                    folder, HandmadeChannel.NAME, new LastBlock(height() - 1, hash, hash), view, StateDatabase.LEVELDB);
+                    folder,
+                    HandmadeChannel.NAME,
+                    new LastBlock(height() - 1, hash, hash),
+                    view,
+                    StateDatabase.LEVELDB,
+                    FabricRules.ORIGINAL);
         }
     }
 

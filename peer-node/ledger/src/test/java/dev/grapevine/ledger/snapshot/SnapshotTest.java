@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.ChannelRules;
@@ -56,7 +57,8 @@ class SnapshotTest {
                 config.channel(),
                 LastBlock.of(blocks.get(blocks.size() - 1).getHeader()),
                 store.view(),
-                StateDatabase.LEVELDB);
+                StateDatabase.LEVELDB,
+                FabricRules.ORIGINAL);
         assertThat(Snapshot.open(end).metadata()).isEqualTo(snapshotOfTheGoPeer());
     }
 
@@ -78,7 +80,8 @@ class SnapshotTest {
                 config.channel(),
                 LastBlock.of(blocks.get(blocks.size() - 1).getHeader()),
                 store.view(),
-                StateDatabase.LEVELDB);
+                StateDatabase.LEVELDB,
+                FabricRules.ORIGINAL);
 
         assertThat(Snapshot.open(copy).metadata())
                 .isEqualTo(Snapshot.open(folder).metadata());

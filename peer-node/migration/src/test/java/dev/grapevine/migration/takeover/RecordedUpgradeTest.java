@@ -3,6 +3,7 @@ package dev.grapevine.migration.takeover;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.blockstore.TrustedBlocks;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -67,7 +68,13 @@ class RecordedUpgradeTest {
             // The snapshot covers what commit hashes leave out: expiry, key metadata and the history of collections.
             try (StoreView state = ledger.currentState().view()) {
                 LastBlock last = LastBlock.of(later.get(later.size() - 1).getHeader());
-                assertThat(SnapshotWriter.write(directory.resolve("snapshot"), LAB, last, state, StateDatabase.LEVELDB))
+                assertThat(SnapshotWriter.write(
+                                directory.resolve("snapshot"),
+                                LAB,
+                                last,
+                                state,
+                                StateDatabase.LEVELDB,
+                                FabricRules.ORIGINAL))
                         .isEqualTo("d15e57786439b9997318e7d37a96a54c01df857cf1c7e5a164af2da0ac5d3ac8");
             }
         }

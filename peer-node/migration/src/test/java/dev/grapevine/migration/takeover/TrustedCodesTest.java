@@ -14,6 +14,7 @@ import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.ChannelRules;
@@ -260,7 +261,13 @@ class TrustedCodesTest {
         goState.finishLoading(new Savepoint(2, ByteString.EMPTY));
         Path snapshot = directory.resolve("snapshot");
         try (StoreView state = goState.view()) {
-            SnapshotWriter.write(snapshot, NAME, LastBlock.of(blocks.get(1).getHeader()), state, StateDatabase.LEVELDB);
+            SnapshotWriter.write(
+                    snapshot,
+                    NAME,
+                    LastBlock.of(blocks.get(1).getHeader()),
+                    state,
+                    StateDatabase.LEVELDB,
+                    FabricRules.ORIGINAL);
         }
         peer.ledgers.create(Snapshot.open(snapshot), VALIDATING);
         store(VALID, endorsed("new"));

@@ -27,19 +27,39 @@ public final class Document {
 
     private final ByteString key;
     private final ByteString value;
+    private final JsonLibrary library;
     private final Json.Members written;
     private final boolean hasAttachment;
     private final Json.Members fields = new Json.Members(new Fields());
 
-    public Document(ByteString key, ByteString value) {
+    public Document(ByteString key, ByteString value, JsonLibrary library) {
         this.key = key;
         this.value = value;
-        JsonReader reader = new JsonReader(beginsAsObject(value) ? value : ByteString.EMPTY, JsonReader.Kind.VALUE);
+        this.library = library;
+        boolean isParsed = beginsAsObject(value);
+        JsonReader reader = new JsonReader(isParsed ? value : ByteString.EMPTY, JsonReader.Kind.VALUE, library);
         Json.Members object = reader.object();
-        this.written = object == null ? NO_MEMBERS : object;
         // Go fills its map before it reports a number that is out of range, so such a document has both fields and an
         // attachment.
         this.hasAttachment = object == null || reader.hasOverflow();
+        if (hasAttachment && isParsed && library == JsonLibrary.SECOND) {
+            object = new JsonReader(ReadablePart.of(value), JsonReader.Kind.VALUE).object();
+        }
+        this.written = object == null ? NO_MEMBERS : object;
+    }
+
+    /** Whether the library takes the value for a JSON object, and not for binary data. */
+    public static boolean isObject(ByteString value, JsonLibrary library) {
+        return wholeObject(value, library) != null;
+    }
+
+    private static Json.@Nullable Members wholeObject(ByteString value, JsonLibrary library) {
+        if (!beginsAsObject(value)) {
+            return null;
+        }
+        JsonReader reader = new JsonReader(value, JsonReader.Kind.VALUE, library);
+        Json.Members object = reader.object();
+        return reader.hasOverflow() ? null : object;
     }
 
     /** Whether a value is parsed at all. */
@@ -55,12 +75,13 @@ public final class Document {
      * A value as it comes back from CouchDB. A JSON object has its members sorted, its numbers rounded to doubles and no white space; any other
      * value is unchanged.
      */
-    public static ByteString normalForm(ByteString value) {
-        if (!beginsAsObject(value)) {
-            return value;
-        }
-        Document document = new Document(ByteString.EMPTY, value);
-        return document.hasAttachment ? value : JsonWriter.bytes(document.written);
+    public static ByteString normalForm(ByteString value, JsonLibrary library) {
+        Json.Members object = wholeObject(value, library);
+        return object == null ? value : JsonWriter.bytes(object, library);
+    }
+
+    public JsonLibrary library() {
+        return library;
     }
 
     /** The fields that selectors and indexes see, CouchDB's and Fabric's own included. */
@@ -70,14 +91,14 @@ public final class Document {
 
     /** The value that a chaincode gets if a query returns the whole document. */
     public ByteString result() {
-        return fields.get(ATTACHMENTS) != null ? value : JsonWriter.bytes(withoutAdded(written));
+        return fields.get(ATTACHMENTS) != null ? value : JsonWriter.bytes(withoutAdded(written), library);
     }
 
     /** The value that a chaincode gets if a query returns a projection of the fields; empty if it has more than so many bytes. */
     public Optional<ByteString> result(Json.Members projection, long maxBytes) {
         return projection.get(ATTACHMENTS) != null
                 ? Optional.of(value)
-                : JsonWriter.bytes(withoutAdded(projection), maxBytes);
+                : JsonWriter.bytes(withoutAdded(projection), maxBytes, library);
     }
 
     private static Json withoutAdded(Json.Members object) {

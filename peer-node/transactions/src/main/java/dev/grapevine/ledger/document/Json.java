@@ -33,7 +33,7 @@ public sealed interface Json {
     /** An array. */
     record Array(List<Json> elements) implements Json {}
 
-    /** An object. Its members are {@linkplain #compareCodePoints sorted} by name, except in an index definition. */
+    /** An object. Its members are {@linkplain #compareCodePoints sorted} by name, except in an index definition, and in the queries and projections of the second library. */
     record Members(Map<String, Json> byName) implements Json {
         public @Nullable Json get(String name) {
             return byName.get(name);

@@ -8,15 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses JSON as Go's library does: of equal names the last one counts, and a lone surrogate or a byte that is not UTF-8 becomes U+FFFD.
- */
+/** Parses JSON as one of {@linkplain JsonLibrary Go's libraries} does. */
 public final class JsonReader {
     /** The kind of text that is read. */
     public enum Kind {
         /** A value of the state. Its numbers are rounded to doubles, it may be as deep as Go allows, and it is {@linkplain LazyValues decoded on demand}. */
-        VALUE(10_000),
-        /** A query. Its integers stay exact. */
+        VALUE(JsonScanner.MAX_DEPTH),
+        /** A query. Its integers stay exact. With the second library, Fabric sorts only the outermost members. */
         QUERY(100),
         /** An index definition. Its members keep their order, because CouchDB derives names from the hash of the definition. */
         DEFINITION(100);
@@ -39,33 +37,40 @@ public final class JsonReader {
 
     private final byte[] text;
     private final Kind kind;
+    private final JsonLibrary library;
     private boolean overflow;
 
+    /** Reads with the first library. */
     public JsonReader(ByteString text, Kind kind) {
+        this(text, kind, JsonLibrary.FIRST);
+    }
+
+    public JsonReader(ByteString text, Kind kind, JsonLibrary library) {
+        this.library = library;
         this.text = text.toByteArray();
         this.kind = kind;
     }
 
-    /** Whether a number was beyond the range of a double. Such a number is read as null. */
+    /** Whether a number was beyond the range of a double. Such a number is read as null or 0, depending on the library. */
     public boolean hasOverflow() {
         return overflow;
     }
 
     /** Reads a text that holds one value and nothing else. */
     public Json whole() throws MalformedException {
-        Outline outline = new Outline(text, kind.maxDepth);
+        Outline outline = new Outline(text, kind.maxDepth, library);
         outline.requireEnd();
         return value(outline);
     }
 
     /** Reads the first value and ignores what follows it. */
     public Json first() throws MalformedException {
-        return value(new Outline(text, kind.maxDepth));
+        return value(new Outline(text, kind.maxDepth, library));
     }
 
     private Json value(Outline outline) {
         overflow = outline.hasOverflow();
-        LazyValues values = new LazyValues(text, outline, kind == Kind.VALUE);
+        LazyValues values = new LazyValues(text, outline, kind == Kind.VALUE, library);
         return kind == Kind.VALUE ? values.at(outline.root()) : tree(outline, values, outline.root());
     }
 
@@ -75,8 +80,9 @@ public final class JsonReader {
             return values.at(reference);
         }
         if (outline.isObject(reference)) {
-            Map<String, Json> members =
-                    kind == Kind.DEFINITION ? new LinkedHashMap<>() : new TreeMap<>(Json::compareCodePoints);
+            boolean keepsOrder =
+                    kind == Kind.DEFINITION || (library == JsonLibrary.SECOND && reference != outline.root());
+            Map<String, Json> members = keepsOrder ? new LinkedHashMap<>() : new TreeMap<>(Json::compareCodePoints);
             for (int index = 0; index < outline.size(reference); index += 2) {
                 members.put(
                         values.name(outline.get(reference, index)),

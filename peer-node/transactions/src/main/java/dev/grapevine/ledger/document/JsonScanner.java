@@ -3,12 +3,16 @@ package dev.grapevine.ledger.document;
 import dev.grapevine.ledger.document.JsonReader.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the syntax of JSON exactly as Go's library does, and reports the positions of its parts. On a peer with CouchDB, that decides validation
  * codes. Nesting needs no recursion, and one bit for each level.
  */
 public abstract class JsonScanner {
+    /** Levels that Go reads, the outermost included. */
+    protected static final int MAX_DEPTH = 10_000;
+
     /** Numbers of fewer characters, without an exponent, fit a double. */
     private static final int SURELY_FINITE = 300;
 
@@ -17,12 +21,16 @@ public abstract class JsonScanner {
     /** The levels whose open container is an array. */
     private final BitSet arrays = new BitSet();
 
+    /** Null with the first library, which accepts repeated names and any bytes in a string. */
+    private final @Nullable OpenNames names;
+
     private int depth;
     private int position;
     private boolean overflow;
 
-    protected JsonScanner(byte[] text) {
+    protected JsonScanner(byte[] text, JsonLibrary library) {
         this.text = text;
+        this.names = library == JsonLibrary.SECOND ? new OpenNames(text) : null;
     }
 
     protected abstract void open(int start, boolean isObject);
@@ -47,6 +55,9 @@ public abstract class JsonScanner {
                 throw new MalformedException("it is nested more than " + maxDepth + " levels deep");
             }
             while (depth > 0 && take(arrays.get(depth) ? ']' : '}')) {
+                if (names != null && !arrays.get(depth) && !names.close()) {
+                    throw new MalformedException("it repeats a name at byte " + firstRepeatedName());
+                }
                 depth--;
                 close(position);
                 empty = false;
@@ -72,6 +83,11 @@ public abstract class JsonScanner {
         return overflow;
     }
 
+    /** The position of the first name that its object had already, after a scan has failed. */
+    final int firstRepeatedName() {
+        return names == null ? OpenNames.NO_REPEAT : names.firstRepeat();
+    }
+
     /** Reads a scalar, or opens a container and returns true. */
     private boolean begin() throws MalformedException {
         skipSpace();
@@ -80,6 +96,9 @@ public abstract class JsonScanner {
         switch (first) {
             case '{', '[' -> {
                 open(start, first == '{');
+                if (names != null && first == '{') {
+                    names.open();
+                }
                 depth++;
                 arrays.set(depth, first == '[');
                 return true;
@@ -98,9 +117,11 @@ public abstract class JsonScanner {
         require(take('"'));
         int start = position - 1;
         skipString();
-        int end = position;
+        if (names != null) {
+            names.add(start);
+        }
+        name(start, position);
         require(take(':'));
-        name(start, end);
     }
 
     private void skipKeyword(String word) throws MalformedException {
@@ -138,10 +159,14 @@ public abstract class JsonScanner {
 
     /** Passes a string from behind its opening quote. */
     private void skipString() throws MalformedException {
-        while (true) {
+        int quote = position - 1;
+        for (boolean isAscii = true; ; isAscii = false) {
             position = StringLiteral.endOfAscii(text, position);
             int next = next();
             if (next == '"') {
+                if (!isAscii && names != null && !new StringLiteral(text, quote).isUnicode()) {
+                    throw new MalformedException("its string at byte " + quote + " is not valid Unicode");
+                }
                 return;
             }
             require(next >= ' ');

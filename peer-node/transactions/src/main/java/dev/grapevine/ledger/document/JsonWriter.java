@@ -12,32 +12,34 @@ public final class JsonWriter implements Json.Visitor {
 
     private final StringBuilder text = new StringBuilder();
     private final long maxBytes;
+    private final JsonLibrary library;
     private ByteString pieces = ByteString.EMPTY;
     private boolean needsComma;
 
-    private JsonWriter(long maxBytes) {
+    private JsonWriter(long maxBytes, JsonLibrary library) {
+        this.library = library;
         this.maxBytes = maxBytes;
     }
 
     public static String write(Json value) {
-        return bytes(value).toStringUtf8();
+        return bytes(value, JsonLibrary.FIRST).toStringUtf8();
     }
 
-    static ByteString bytes(Json value) {
-        return bytes(value, Long.MAX_VALUE).orElseThrow();
+    static ByteString bytes(Json value, JsonLibrary library) {
+        return bytes(value, Long.MAX_VALUE, library).orElseThrow();
     }
 
     /** Returns empty, and stops early, if the text has more than so many bytes. */
-    static Optional<ByteString> bytes(Json value, long maxBytes) {
-        JsonWriter writer = new JsonWriter(maxBytes);
+    static Optional<ByteString> bytes(Json value, long maxBytes, JsonLibrary library) {
+        JsonWriter writer = new JsonWriter(maxBytes, library);
         value.walk(writer);
         writer.endPiece();
         return writer.isFull() ? Optional.empty() : Optional.of(writer.pieces);
     }
 
     /** A string as it stands between its quotes. */
-    public static String escape(String string) {
-        JsonWriter writer = new JsonWriter(Long.MAX_VALUE);
+    public static String escape(String string, JsonLibrary library) {
+        JsonWriter writer = new JsonWriter(Long.MAX_VALUE, library);
         writer.append(string);
         writer.endPiece();
         return writer.pieces.toStringUtf8();
@@ -130,9 +132,10 @@ public final class JsonWriter implements Json.Visitor {
         text.append(plain == 0 ? string : string.substring(plain));
     }
 
-    private static boolean needsEscape(char character) {
+    private boolean needsEscape(char character) {
         return switch (character) {
-            case '"', '\\', '<', '>', '&', 0x2028, 0x2029 -> true;
+            case '"', '\\', '<', '>', '&' -> true;
+            case 0x2028, 0x2029 -> library != JsonLibrary.SECOND;
             default -> character < ' ';
         };
     }

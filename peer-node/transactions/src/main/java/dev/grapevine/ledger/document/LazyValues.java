@@ -30,10 +30,12 @@ final class LazyValues {
     private final byte[] text;
     private final Outline outline;
     private final boolean roundsNumbers;
+    private final Json outOfRange;
     private final Map<Integer, Json> longScalars = new HashMap<>();
 
     /** @param roundsNumbers whether numbers are read as CouchDB stores them; otherwise integers stay exact */
-    LazyValues(byte[] text, Outline outline, boolean roundsNumbers) {
+    LazyValues(byte[] text, Outline outline, boolean roundsNumbers, JsonLibrary library) {
+        this.outOfRange = library == JsonLibrary.FIRST ? Json.Literal.NULL : new Json.Whole(0);
         this.text = text;
         this.outline = outline;
         this.roundsNumbers = roundsNumbers;
@@ -90,9 +92,7 @@ final class LazyValues {
         }
         double value = Double.parseDouble(literal);
         return decoded(
-                Double.isInfinite(value)
-                        ? Json.Literal.NULL
-                        : roundsNumbers ? Numbers.stored(value) : new Json.Real(value),
+                Double.isInfinite(value) ? outOfRange : roundsNumbers ? Numbers.stored(value) : new Json.Real(value),
                 start,
                 end);
     }

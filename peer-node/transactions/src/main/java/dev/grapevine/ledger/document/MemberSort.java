@@ -8,6 +8,7 @@ final class MemberSort {
     private final byte[] text;
     private final int[] cells;
     private final int first;
+    private int firstRepeat = OpenNames.NO_REPEAT;
 
     MemberSort(byte[] text, int[] cells, int first) {
         this.text = text;
@@ -35,9 +36,16 @@ final class MemberSort {
         for (int member = 0; member < members; member++) {
             if (member == members - 1 || compareNames(member, member + 1) != 0) {
                 swap(kept++, member);
+            } else {
+                firstRepeat = Math.min(firstRepeat, name(member + 1));
             }
         }
         return kept;
+    }
+
+    /** The position of the first name in the text that the sort has found to repeat an earlier one. */
+    int firstRepeat() {
+        return firstRepeat;
     }
 
     private void sink(int top, int end) {

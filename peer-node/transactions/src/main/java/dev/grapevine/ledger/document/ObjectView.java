@@ -11,7 +11,7 @@ abstract class ObjectView extends AbstractMap<String, Json> {
     /** The value of a member; null if there is none. */
     abstract @Nullable Json member(String name);
 
-    /** All members, sorted by name. */
+    /** All members, in the order that {@link Json.Members} describes. */
     abstract Iterator<Entry<String, Json>> members();
 
     @Override

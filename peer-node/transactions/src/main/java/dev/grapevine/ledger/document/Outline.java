@@ -26,8 +26,8 @@ final class Outline extends JsonScanner {
     private int innermost;
 
     /** Outlines the first value of a text. */
-    Outline(byte[] text, int maxDepth) throws MalformedException {
-        super(text);
+    Outline(byte[] text, int maxDepth, JsonLibrary library) throws MalformedException {
+        super(text, library);
         scan(maxDepth);
     }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterators;
 import java.util.AbstractList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
@@ -21,7 +22,19 @@ public final class Overlay {
         SortedMap<String, Json> changes = new TreeMap<>(Json::compareCodePoints);
         if (base instanceof ChangedMembers earlier) {
             base = earlier.base;
-            changes = new TreeMap<>(earlier.changes);
+            changes.putAll(earlier.changes);
+        }
+        changes.put(name, value);
+        return new Json.Members(new ChangedMembers(base, changes));
+    }
+
+    /** As {@link #with(Json.Members, String, Json)}, but a new member comes last. */
+    public static Json.Members withLast(Json.Members object, String name, Json value) {
+        Map<String, Json> base = object.byName();
+        Map<String, Json> changes = new LinkedHashMap<>();
+        if (base instanceof ChangedMembers earlier) {
+            base = earlier.base;
+            changes.putAll(earlier.changes);
         }
         changes.put(name, value);
         return new Json.Members(new ChangedMembers(base, changes));
@@ -41,9 +54,9 @@ public final class Overlay {
 
     private static final class ChangedMembers extends ObjectView {
         private final Map<String, Json> base;
-        private final SortedMap<String, Json> changes;
+        private final Map<String, Json> changes;
 
-        ChangedMembers(Map<String, Json> base, SortedMap<String, Json> changes) {
+        ChangedMembers(Map<String, Json> base, Map<String, Json> changes) {
             this.base = base;
             this.changes = changes;
         }
@@ -57,6 +70,14 @@ public final class Overlay {
 
         @Override
         Iterator<Entry<String, Json>> members() {
+            if (!(changes instanceof SortedMap)) {
+                return Iterators.concat(
+                        Iterators.transform(
+                                base.entrySet().iterator(),
+                                member -> Map.entry(
+                                        member.getKey(), changes.getOrDefault(member.getKey(), member.getValue()))),
+                        Iterators.filter(changes.entrySet().iterator(), member -> !base.containsKey(member.getKey())));
+            }
             Iterator<Entry<String, Json>> unchanged =
                     Iterators.filter(base.entrySet().iterator(), member -> !changes.containsKey(member.getKey()));
             return Iterators.mergeSorted(

@@ -16,6 +16,7 @@ public final class StringLiteral {
 
     private final byte[] text;
     private int position;
+    private boolean hasReplaced;
 
     /** @param quote the position of the opening quote */
     StringLiteral(byte[] text, int quote) {
@@ -91,6 +92,30 @@ public final class StringLiteral {
         return next() == END ? 0 : 1;
     }
 
+    /** Whether nothing in the string has to be replaced. */
+    boolean isUnicode() {
+        while (!hasReplaced) {
+            if (next() == END) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A hash of the code points. */
+    int hash() {
+        int hash = 0;
+        for (int next = next(); next != END; next = next()) {
+            hash = 31 * hash + next;
+        }
+        return hash;
+    }
+
+    private char replacement() {
+        hasReplaced = true;
+        return REPLACEMENT;
+    }
+
     private int next() {
         int next = text[position];
         if (next == '"') {
@@ -114,7 +139,7 @@ public final class StringLiteral {
                 return Character.toCodePoint(unit, low);
             }
         }
-        return Character.isSurrogate(unit) ? REPLACEMENT : unit;
+        return Character.isSurrogate(unit) ? replacement() : unit;
     }
 
     private char codeUnit(int start) {
@@ -129,19 +154,19 @@ public final class StringLiteral {
     private int multibyte(int lead) {
         int following = lead >= 0xf0 ? 3 : lead >= 0xe0 ? 2 : 1;
         if (lead < 0xc2 || lead > 0xf4) {
-            return REPLACEMENT;
+            return replacement();
         }
         int point = lead & (0x3f >> following);
         // The closing quote is no continuation byte, so this ends within the text.
         for (int index = position; index < position + following; index++) {
             if ((text[index] & 0xc0) != 0x80) {
-                return REPLACEMENT;
+                return replacement();
             }
             point = point << 6 | (text[index] & 0x3f);
         }
         boolean overlong = point < (following == 3 ? 0x10000 : following == 2 ? 0x800 : 0x80);
         if (overlong || point > Character.MAX_CODE_POINT || (point >= 0xd800 && point <= 0xdfff)) {
-            return REPLACEMENT;
+            return replacement();
         }
         position += following;
         return point;

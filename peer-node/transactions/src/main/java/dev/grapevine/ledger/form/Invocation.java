@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param time at which the creator claims to have made the transaction
  * @param changes the chaincode's reads and writes
  * @param endorsements in the order of the transaction
+ * @param inV2 the same invocation as Fabric v2.5 reads it, if it has {@link MistypedMessages}; null otherwise
  */
 public record Invocation(
         @Nullable Reason fault,
@@ -35,14 +36,15 @@ public record Invocation(
         ByteString version,
         Instant time,
         ReadWriteSet changes,
-        List<SignedData> endorsements) {
+        List<SignedData> endorsements,
+        @Nullable Invocation inV2) {
     private static final MessageType EXTENSION = MessageType.of(ChaincodeHeaderExtension.getDescriptor());
     static final MessageType ACTION = MessageType.of(ChaincodeAction.getDescriptor());
     private static final MessageType EVENT = MessageType.of(ChaincodeEvent.getDescriptor());
 
     private static Invocation faulty(Reason fault) {
         return new Invocation(
-                fault, ByteString.EMPTY, ByteString.EMPTY, Instant.EPOCH, new ReadWriteSet(List.of()), List.of());
+                fault, ByteString.EMPTY, ByteString.EMPTY, Instant.EPOCH, new ReadWriteSet(List.of()), List.of(), null);
     }
 
     /**
@@ -52,6 +54,22 @@ public record Invocation(
      * @param response the proposal response payload of {@code endorsed}, parsed
      */
     static Invocation of(ByteString headerExtension, Instant time, Fields endorsed, Fields response) {
+        MistypedMessages mistyped = MistypedMessages.asInV3();
+        Invocation inV3 = of(headerExtension, time, endorsed, response, mistyped);
+        return mistyped.hasMet()
+                ? new Invocation(
+                        inV3.fault,
+                        inV3.chaincode,
+                        inV3.version,
+                        inV3.time,
+                        inV3.changes,
+                        inV3.endorsements,
+                        of(headerExtension, time, endorsed, response, MistypedMessages.asInV2()))
+                : inV3;
+    }
+
+    private static Invocation of(
+            ByteString headerExtension, Instant time, Fields endorsed, Fields response, MistypedMessages mistyped) {
         Fields extension = Fields.read(EXTENSION, headerExtension);
         if (extension == null) {
             return faulty(new Reason(
@@ -65,14 +83,14 @@ public record Invocation(
                     TxValidationCode.BAD_RESPONSE_PAYLOAD,
                     "The chaincode action in the endorsed response is missing or malformed."));
         }
-        ReadWriteSet changes = ReadWriteSet.read(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER));
+        ReadWriteSet changes = ReadWriteSet.read(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER), mistyped);
         if (changes == null) {
             return faulty(new Reason(
                     TxValidationCode.BAD_RWSET,
                     "The read-write set is malformed, or has a key or name that is not UTF-8."));
         }
-        Fields invoked = extension.message(ChaincodeHeaderExtension.CHAINCODE_ID_FIELD_NUMBER);
-        Fields answered = action.message(ChaincodeAction.CHAINCODE_ID_FIELD_NUMBER);
+        Fields invoked = mistyped.message(extension, ChaincodeHeaderExtension.CHAINCODE_ID_FIELD_NUMBER);
+        Fields answered = mistyped.message(action, ChaincodeAction.CHAINCODE_ID_FIELD_NUMBER);
         if (invoked == null || answered == null) {
             return faulty(new Reason(
                     TxValidationCode.INVALID_OTHER_REASON,
@@ -87,7 +105,8 @@ public record Invocation(
                         answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER),
                         time,
                         changes,
-                        endorsements(endorsed));
+                        endorsements(endorsed),
+                        null);
     }
 
     /** Reads the action of a transaction that is known to be valid, without its endorsements; null if its results are malformed. */
@@ -102,7 +121,8 @@ public record Invocation(
                         answered == null ? ByteString.EMPTY : answered.bytes(ChaincodeID.VERSION_FIELD_NUMBER),
                         time,
                         changes,
-                        List.of());
+                        List.of(),
+                        null);
     }
 
     private static @Nullable Reason fault(Fields invoked, Fields answered, Fields action, ReadWriteSet changes) {

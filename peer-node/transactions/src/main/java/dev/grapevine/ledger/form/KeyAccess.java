@@ -36,7 +36,11 @@ public record KeyAccess(
      */
     public record Read(ByteString key, @Nullable Height version) {
         static Read of(Fields read) {
-            Fields version = read.message(KVRead.VERSION_FIELD_NUMBER);
+            return of(read, MistypedMessages.asInV3());
+        }
+
+        static Read of(Fields read, MistypedMessages mistyped) {
+            Fields version = mistyped.message(read, KVRead.VERSION_FIELD_NUMBER);
             return new Read(
                     read.bytes(KVRead.KEY_FIELD_NUMBER),
                     version == null
@@ -88,19 +92,19 @@ public record KeyAccess(
         }
     }
 
-    static KeyAccess ofPublic(Space space, Fields set) {
+    static KeyAccess ofPublic(Space space, Fields set, MistypedMessages mistyped) {
         return new KeyAccess(
                 space,
-                set.messages(KVRWSet.READS_FIELD_NUMBER, Read::of),
+                set.messages(KVRWSet.READS_FIELD_NUMBER, read -> Read.of(read, mistyped)),
                 set.messages(KVRWSet.WRITES_FIELD_NUMBER, Write::of),
                 set.messages(KVRWSet.METADATA_WRITES_FIELD_NUMBER, MetadataWrite::of),
                 ByteString.EMPTY);
     }
 
-    static KeyAccess ofHashes(Space space, Fields set, ByteString privateHash) {
+    static KeyAccess ofHashes(Space space, Fields set, ByteString privateHash, MistypedMessages mistyped) {
         return new KeyAccess(
                 space,
-                set.messages(HashedRWSet.HASHED_READS_FIELD_NUMBER, Read::of),
+                set.messages(HashedRWSet.HASHED_READS_FIELD_NUMBER, read -> Read.of(read, mistyped)),
                 set.messages(HashedRWSet.HASHED_WRITES_FIELD_NUMBER, Write::ofHash),
                 set.messages(HashedRWSet.METADATA_WRITES_FIELD_NUMBER, MetadataWrite::of),
                 privateHash);
@@ -108,7 +112,8 @@ public record KeyAccess(
 
     /** Reads the plain writes to a collection, a serialised kvrwset.KVRWSet; empty if they are none. */
     public static Optional<KeyAccess> ofPrivate(ByteString set) {
-        return Optional.ofNullable(Fields.read(PUBLIC, set)).map(fields -> ofPublic(Space.CHANNEL, fields));
+        return Optional.ofNullable(Fields.read(PUBLIC, set))
+                .map(fields -> ofPublic(Space.CHANNEL, fields, MistypedMessages.asInV3()));
     }
 
     /** Go stores the entries as it serialises them again, in a KVMetadataWrite without a key. */

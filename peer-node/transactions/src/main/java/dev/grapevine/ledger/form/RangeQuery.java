@@ -39,11 +39,11 @@ public record RangeQuery(
         }
     }
 
-    static List<RangeQuery> allOf(Fields keys) {
-        return keys.messages(KVRWSet.RANGE_QUERIES_INFO_FIELD_NUMBER, RangeQuery::of);
+    static List<RangeQuery> allOf(Fields keys, MistypedMessages mistyped) {
+        return keys.messages(KVRWSet.RANGE_QUERIES_INFO_FIELD_NUMBER, query -> of(query, mistyped));
     }
 
-    static RangeQuery of(Fields query) {
+    static RangeQuery of(Fields query, MistypedMessages mistyped) {
         Fields raw = query.message(RangeQueryInfo.RAW_READS_FIELD_NUMBER);
         Fields summary = query.message(RangeQueryInfo.READS_MERKLE_HASHES_FIELD_NUMBER);
         return new RangeQuery(
@@ -53,7 +53,7 @@ public record RangeQuery(
                 raw == null
                         ? List.of()
                         : raw.messages(QueryReads.KV_READS_FIELD_NUMBER).stream()
-                                .map(KeyAccess.Read::of)
+                                .map(read -> KeyAccess.Read.of(read, mistyped))
                                 .toList(),
                 summary == null ? null : Summary.of(summary));
     }

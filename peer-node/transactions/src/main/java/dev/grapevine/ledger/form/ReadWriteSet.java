@@ -40,6 +40,10 @@ public record ReadWriteSet(List<Namespace> namespaces) {
 
     /** Reads a serialised rwset.TxReadWriteSet with all that is serialised in it; null if anything is malformed. */
     static @Nullable ReadWriteSet read(ByteString results) {
+        return read(results, MistypedMessages.asInV3());
+    }
+
+    static @Nullable ReadWriteSet read(ByteString results, MistypedMessages mistyped) {
         Fields set = Fields.read(TYPE, results);
         if (set == null) {
             return null;
@@ -47,7 +51,7 @@ public record ReadWriteSet(List<Namespace> namespaces) {
         List<Fields> parts = set.messages(TxReadWriteSet.NS_RWSET_FIELD_NUMBER);
         List<Namespace> namespaces = new ArrayList<>(parts.size());
         for (Fields part : parts) {
-            Namespace namespace = namespace(part);
+            Namespace namespace = namespace(part, mistyped);
             if (namespace == null) {
                 return null;
             }
@@ -56,7 +60,7 @@ public record ReadWriteSet(List<Namespace> namespaces) {
         return new ReadWriteSet(namespaces);
     }
 
-    private static @Nullable Namespace namespace(Fields part) {
+    private static @Nullable Namespace namespace(Fields part, MistypedMessages mistyped) {
         ByteString name = part.bytes(NsReadWriteSet.NAMESPACE_FIELD_NUMBER);
         Fields keys = Fields.read(KeyAccess.PUBLIC, part.bytes(NsReadWriteSet.RWSET_FIELD_NUMBER));
         if (keys == null) {
@@ -73,10 +77,15 @@ public record ReadWriteSet(List<Namespace> namespaces) {
             KeyAccess access = KeyAccess.ofHashes(
                     new Space(name, collectionName),
                     hashed,
-                    collection.bytes(CollectionHashedReadWriteSet.PVT_RWSET_HASH_FIELD_NUMBER));
+                    collection.bytes(CollectionHashedReadWriteSet.PVT_RWSET_HASH_FIELD_NUMBER),
+                    mistyped);
             collections.addAll(collectionName.isEmpty() ? withoutCollection(access) : List.of(access));
         }
-        return new Namespace(name, KeyAccess.ofPublic(Space.ofPublic(name), keys), RangeQuery.allOf(keys), collections);
+        return new Namespace(
+                name,
+                KeyAccess.ofPublic(Space.ofPublic(name), keys, mistyped),
+                RangeQuery.allOf(keys, mistyped),
+                collections);
     }
 
     /**

@@ -104,7 +104,11 @@ public final class ReadWriteWalk {
         /** A collection records no range queries. */
         public void ranges(Consumer<RangeQuery> visitor) {
             if (!isHashed) {
-                visit(KVRWSet.RANGE_QUERIES_INFO_FIELD_NUMBER, RANGE, RangeQuery::of, visitor);
+                visit(
+                        KVRWSet.RANGE_QUERIES_INFO_FIELD_NUMBER,
+                        RANGE,
+                        query -> RangeQuery.of(query, MistypedMessages.asInV3()),
+                        visitor);
             }
         }
 

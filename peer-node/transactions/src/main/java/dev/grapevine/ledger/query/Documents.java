@@ -2,6 +2,7 @@ package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.ReadRefusedException;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.StateEntry;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of one chaincode or one collection at one moment, as a query reads them. Keys and values are plain, and values are as written. */
 public interface Documents {
+    /** The library that turns the values into documents. */
+    JsonLibrary library();
+
     /** The declared indexes, whether or not they are built. */
     List<IndexDefinition> indexes();
 

@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.document.JsonReader;
 import dev.grapevine.ledger.document.JsonWriter;
 import java.util.ArrayList;
@@ -90,7 +91,9 @@ public final class IndexDefinition {
             throw new QueryException(what + " must be a JSON object");
         }
         for (String name : members.byName().keySet()) {
-            require(known.contains(name), what + " has the unknown member \"" + JsonWriter.escape(name) + "\"");
+            require(
+                    known.contains(name),
+                    what + " has the unknown member \"" + JsonWriter.escape(name, JsonLibrary.FIRST) + "\"");
         }
         return members;
     }

@@ -21,8 +21,8 @@ abstract class Matches implements AutoCloseable {
 
     /** A matching document. */
     record Match(ByteString key, StateEntry entry, Document document) {
-        Match(ByteString key, StateEntry entry) {
-            this(key, entry, new Document(key, entry.value()));
+        Match(ByteString key, StateEntry entry, Documents source) {
+            this(key, entry, new Document(key, entry.value(), source.library()));
         }
 
         /** Without the key, which may be private. */
@@ -48,7 +48,7 @@ abstract class Matches implements AutoCloseable {
     final @Nullable Match test(KeyCursor at) {
         documentsRead++;
         source.admit(at.value());
-        Match candidate = new Match(at.key(), at.entry());
+        Match candidate = new Match(at.key(), at.entry(), source);
         at.release();
         Effort effort = Effort.timed(source);
         return index.passes(candidate.document(), effort)

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.query;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.document.Overlay;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,25 +38,26 @@ record Projection(List<FieldPath> paths) {
     ByteString of(Document document, int size) {
         Effort effort = Effort.timed();
         // CouchDB projects on the shard and again on the coordinator, which shows where an element is moved.
-        Json.Members fields = once(once(document.fields(), effort), effort);
+        Json.Members fields = once(once(document.fields(), document.library(), effort), document.library(), effort);
         return document.result(fields, MAX_GROWTH * size + (1 << 20))
                 .orElseThrow(() -> new QueryException("the fields of the query repeat parts of a document so often"
                         + " that the result exceeds " + MAX_GROWTH + " times its size by more than 1 MiB"));
     }
 
-    private Json.Members once(Json.Members document, Effort effort) {
+    private Json.Members once(Json.Members document, JsonLibrary library, Effort effort) {
         Json result = EMPTY;
         for (FieldPath path : paths) {
             Json value = path.in(document);
             if (value != null) {
-                result = with(result, path.parts(), value, effort);
+                result = with(result, path.parts(), value, true, library, effort);
             }
         }
         return (Json.Members) result;
     }
 
-    /** A copy of a container with a value at a path. */
-    private static Json with(Json container, List<String> path, Json value, Effort effort) {
+    /** A copy of a container with a value at a path. The second library leaves inner members in the order in which CouchDB adds them. */
+    private static Json with(
+            Json container, List<String> path, Json value, boolean isOutermost, JsonLibrary library, Effort effort) {
         if (path.isEmpty()) {
             return value;
         }
@@ -63,7 +65,10 @@ record Projection(List<FieldPath> paths) {
         if (container instanceof Json.Members members) {
             effort.compare(members.byName().size());
             Json before = members.byName().getOrDefault(path.get(0), EMPTY);
-            return Overlay.with(members, path.get(0), with(before, rest, value, effort));
+            Json after = with(before, rest, value, false, library, effort);
+            return isOutermost || library != JsonLibrary.SECOND
+                    ? Overlay.with(members, path.get(0), after)
+                    : Overlay.withLast(members, path.get(0), after);
         }
         int position = FieldPath.position(path.get(0));
         if (container instanceof Json.Array array
@@ -71,7 +76,8 @@ record Projection(List<FieldPath> paths) {
                 && position < array.elements().size()) {
             effort.compare(array.elements().size());
             // CouchDB reads positions from 0 and writes them from 1.
-            return Overlay.with(array, position - 1, with(array.elements().get(position), rest, value, effort));
+            return Overlay.with(
+                    array, position - 1, with(array.elements().get(position), rest, value, false, library, effort));
         }
         throw QueryException.serverError("function_clause");
     }

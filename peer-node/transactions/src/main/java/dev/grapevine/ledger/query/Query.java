@@ -2,6 +2,7 @@ package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.document.JsonReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,14 +62,14 @@ public final class Query {
      * @param bookmark where to continue; empty for the bookmark in the text, or else the beginning
      * @throws QueryException if the query is invalid
      */
-    public static Query parse(ByteString text, String bookmark) {
+    public static Query parse(ByteString text, String bookmark, JsonLibrary library) {
         if (text.size() > MAX_BYTES) {
             throw new QueryException("the query is longer than " + MAX_BYTES + " bytes");
         }
-        JsonReader reader = new JsonReader(text, JsonReader.Kind.QUERY);
+        JsonReader reader = new JsonReader(text, JsonReader.Kind.QUERY, library);
         Json json;
         try {
-            json = reader.first();
+            json = library != JsonLibrary.SECOND ? reader.first() : reader.whole();
         } catch (JsonReader.MalformedException e) {
             throw new QueryException(MALFORMED + ": " + e.getMessage());
         }

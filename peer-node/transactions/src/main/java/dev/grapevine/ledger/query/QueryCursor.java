@@ -214,7 +214,7 @@ public final class QueryCursor implements AutoCloseable {
             return new Bookmark(new Json.Text(id), id).encode();
         }
         Document document =
-                new Document(last, Objects.requireNonNull(documents.get(last)).value());
+                new Document(last, Objects.requireNonNull(documents.get(last)).value(), documents.library());
         return new Bookmark(Objects.requireNonNull(index.values(document)), id).encode();
     }
 

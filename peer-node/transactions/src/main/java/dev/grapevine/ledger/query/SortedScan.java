@@ -55,7 +55,7 @@ final class SortedScan extends Matches {
             // The read can be refused for now, so the key stays until it has succeeded.
             StateEntry entry =
                     Objects.requireNonNull(documents.get(found.firstEntry().getValue()));
-            return new Match(remove(found.firstEntry()), entry);
+            return new Match(remove(found.firstEntry()), entry, documents);
         }
         if (firstLeftOut != null) {
             span = span.startingAt(firstLeftOut);

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.simulator;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.query.Documents;
 import dev.grapevine.ledger.query.IndexCatalog;
 import dev.grapevine.ledger.state.Space;
@@ -22,6 +23,9 @@ public interface DocumentState {
      * @param entry the key's entry with its plain value
      */
     ByteString readByKey(Space space, ByteString key, StateEntry entry);
+
+    /** The library of the release that the peer follows now. */
+    JsonLibrary library();
 
     /** Fabric's {@code internalQueryLimit}. */
     int batchSize();

@@ -104,7 +104,7 @@ public final class RangeScan implements AutoCloseable {
         for (; more && taken() + passed <= fetched; passed++) {
             more = keys.next();
         }
-        return more ? keys.key() : ByteString.copyFromUtf8(JsonWriter.escape(end.toStringUtf8()));
+        return more ? keys.key() : ByteString.copyFromUtf8(JsonWriter.escape(end.toStringUtf8(), couchDb.library()));
     }
 
     /** Queries with equal names are recorded once. */

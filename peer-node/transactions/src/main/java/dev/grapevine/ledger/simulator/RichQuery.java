@@ -28,8 +28,8 @@ public final class RichQuery implements AutoCloseable {
             int pageSize,
             BiConsumer<ByteString, Height> reads) {
         this.space = space;
-        this.cursor = refusing(
-                () -> new QueryCursor(Query.parse(text, bookmark), state.in(space), state.batchSize(), pageSize));
+        this.cursor = refusing(() -> new QueryCursor(
+                Query.parse(text, bookmark, state.library()), state.in(space), state.batchSize(), pageSize));
         this.reads = reads;
     }
 

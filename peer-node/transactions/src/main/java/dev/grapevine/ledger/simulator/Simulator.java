@@ -94,7 +94,7 @@ public final class Simulator implements AutoCloseable {
             return stored;
         }
         moment.turns().admitDocument(stored);
-        return Document.normalForm(stored);
+        return Document.normalForm(stored, couchDb.library());
     }
 
     /** The value of a public key; empty if there is none. */
@@ -181,7 +181,7 @@ public final class Simulator implements AutoCloseable {
         hasWritten = true;
         requireStorable(key);
         if (couchDb != null) {
-            CouchDbRules.valueRefusal(value).ifPresent(Simulator::refuse);
+            CouchDbRules.valueRefusal(value, couchDb.library()).ifPresent(Simulator::refuse);
         }
     }
 

@@ -2,8 +2,10 @@ package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
@@ -34,9 +36,11 @@ public final class SnapshotWriter {
      *
      * @param folder is created if need be, and must not hold a snapshot
      * @param last the last block that is worked into {@code view}
+     * @param rules decide the normal form
      * @return the hash that stands for the whole snapshot, in hexadecimal
      */
-    public static String write(Path folder, ChannelId channel, LastBlock last, StoreView view, StateDatabase database)
+    public static String write(
+            Path folder, ChannelId channel, LastBlock last, StoreView view, StateDatabase database, FabricRules rules)
             throws IOException {
         boolean couchDb = database == StateDatabase.COUCHDB;
         Files.createDirectories(folder);
@@ -48,7 +52,7 @@ public final class SnapshotWriter {
             ids.finish(false, hashes);
             collections.finish(false, hashes);
         }
-        writeState(folder, view, couchDb, hashes);
+        writeState(folder, view, couchDb, JsonLibrary.of(rules), hashes);
         String signable = signable(channel, last, hashes, couchDb ? "CouchDB" : "SimpleKeyValueDB");
         String hash = Hex.of(Sha256.of(ByteString.copyFromUtf8(signable)));
         write(folder.resolve(SIGNABLE), signable);
@@ -66,7 +70,8 @@ public final class SnapshotWriter {
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     }
 
-    private static void writeState(Path folder, StoreView view, boolean couchDb, Map<String, String> files)
+    private static void writeState(
+            Path folder, StoreView view, boolean couchDb, JsonLibrary library, Map<String, String> files)
             throws IOException {
         try (DataFile open = new DataFile(folder, PUBLIC_STATE);
                 DataFile hashed = new DataFile(folder, HASHES);
@@ -74,7 +79,7 @@ public final class SnapshotWriter {
             view.entries(next -> {
                 ByteString value = next.entry().value();
                 if (Space.ofQualifiedName(next.space()).isPublic()) {
-                    open.add(next.space(), record(next, couchDb ? Document.normalForm(value) : value));
+                    open.add(next.space(), record(next, couchDb ? Document.normalForm(value, library) : value));
                 } else if (couchDb) {
                     reordered.add(next.space(), next.key(), record(next, value));
                 } else {

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
@@ -181,12 +182,14 @@ public final class StateComparison {
         }
     }
 
+    /** A snapshot does not name its release. The first library gives a value and both of its normal forms the same form. */
     private boolean isSameValue(StateRecord row, ByteString other) {
         ByteString value = row.entry().value();
         return value.equals(other)
                 || (isCouchDb
                         && Space.ofQualifiedName(row.space()).isPublic()
-                        && Document.normalForm(value).equals(Document.normalForm(other)));
+                        && Document.normalForm(value, JsonLibrary.FIRST)
+                                .equals(Document.normalForm(other, JsonLibrary.FIRST)));
     }
 
     private void differs(StateRecord row, String how) {

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.update;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.SpaceKey;
@@ -11,6 +12,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,8 +49,17 @@ public final class Updates {
     }
 
     /** The updates that a Go peer with this database puts into its commit hash. */
-    public Updates asHashedWith(StateDatabase database) {
-        return database == StateDatabase.COUCHDB ? withCouchDbValues() : this;
+    public Updates asHashedWith(StateDatabase database, JsonLibrary library) {
+        return database == StateDatabase.COUCHDB ? withCouchDbValues(library) : this;
+    }
+
+    /** Whether the commit hash of a Go peer with CouchDB depends on its JSON library. */
+    public boolean dependOnJsonLibrary() {
+        return metadataOnly.stream()
+                .filter(key -> key.space().isPublic())
+                .map(key -> Objects.requireNonNull(get(key.space(), key.key())).value())
+                .anyMatch(value -> !Document.normalForm(value, JsonLibrary.FIRST)
+                        .equals(Document.normalForm(value, JsonLibrary.SECOND)));
     }
 
     /** Adds an entry whose value is the one that the key has so far. */
@@ -64,7 +75,7 @@ public final class Updates {
      * The updates as a Go peer with CouchDB hashes them: where only metadata changes, it has read the value back from CouchDB. Such a peer hashes
      * the bytes as written if they are in its cache, but no other peer can know that.
      */
-    public Updates withCouchDbValues() {
+    private Updates withCouchDbValues(JsonLibrary library) {
         if (metadataOnly.isEmpty()) {
             return this;
         }
@@ -73,7 +84,7 @@ public final class Updates {
                 space,
                 key,
                 space.isPublic() && changesOnlyMetadata(space, key)
-                        ? new StateEntry(Document.normalForm(entry.value()), entry.metadata(), entry.version())
+                        ? new StateEntry(Document.normalForm(entry.value(), library), entry.metadata(), entry.version())
                         : entry)));
         return copy;
     }

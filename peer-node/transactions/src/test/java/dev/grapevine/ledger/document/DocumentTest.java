@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The normal form in which CouchDB returns values. */
 class DocumentTest {
     private static String normal(String value) {
-        return Document.normalForm(copyFromUtf8(value)).toStringUtf8();
+        return Document.normalForm(copyFromUtf8(value), JsonLibrary.FIRST).toStringUtf8();
     }
 
     @ParameterizedTest
@@ -56,7 +56,8 @@ class DocumentTest {
                 .concat(ByteString.fromHex("e282eda080"))
                 .concat(copyFromUtf8("\"}"));
 
-        assertThat(Document.normalForm(value).toStringUtf8()).isEqualTo("{\"v\":\"" + "\uFFFD".repeat(5) + "\"}");
+        assertThat(Document.normalForm(value, JsonLibrary.FIRST).toStringUtf8())
+                .isEqualTo("{\"v\":\"" + "\uFFFD".repeat(5) + "\"}");
     }
 
     @Test
@@ -83,12 +84,13 @@ class DocumentTest {
                             .filter(member -> !member.contains("9007") && !member.contains("1.0"))
                             .collect(Collectors.joining(",", "{", "}")));
             Json.Members tree = (Json.Members) new JsonReader(text, JsonReader.Kind.QUERY).whole();
-            Json.Members fields = new Document(ByteString.EMPTY, text).fields();
+            Json.Members fields = new Document(ByteString.EMPTY, text, JsonLibrary.FIRST).fields();
 
             tree.byName().forEach((name, value) -> assertThat(fields.get(name)).isEqualTo(value));
             assertThat(fields.get("ac")).isNull();
             assertThat(fields.byName()).hasSize(tree.byName().size() + 3);
-            assertThat(Document.normalForm(text).toStringUtf8()).isEqualTo(JsonWriter.write(tree));
+            assertThat(Document.normalForm(text, JsonLibrary.FIRST).toStringUtf8())
+                    .isEqualTo(JsonWriter.write(tree));
         }
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.document.JsonReader;
 import dev.grapevine.ledger.state.KeyOrder;
 import java.util.Collections;
@@ -89,7 +90,7 @@ class QueryTest {
         Documents large = documents(IntStream.range(0, 150)
                 .mapToObj(number -> "{'v':'" + (999 - number) + padding + "'}")
                 .toArray(String[]::new));
-        Query query = Query.parse(json("{'selector':{},'sort':[{'v':'desc'}],'fields':[]}"), "");
+        Query query = Query.parse(json("{'selector':{},'sort':[{'v':'desc'}],'fields':[]}"), "", JsonLibrary.FIRST);
 
         try (QueryCursor cursor = new QueryCursor(query, large, 1_000, 0)) {
             for (int number = 0; number < 150; number++) {
@@ -135,7 +136,7 @@ class QueryTest {
 
     @Test
     void aSearchPausesAfterEveryDocumentIfItsTimeIsUp() {
-        Query query = Query.parse(json("{'selector':{'w':1}}"), "");
+        Query query = Query.parse(json("{'selector':{'w':1}}"), "", JsonLibrary.FIRST);
         try (QueryCursor cursor = new QueryCursor(query, documents("{}", "{}", "{'w':1}"), 1_000, 0)) {
             assertThat(cursor.search(() -> true)).isFalse();
             assertThat(cursor.execution().documentsRead()).isOne();
@@ -147,7 +148,7 @@ class QueryTest {
 
     @Test
     void aSearchAlsoPausesAmongDocumentsThatAllMatch() {
-        Query query = Query.parse(json("{'selector':{}}"), "");
+        Query query = Query.parse(json("{'selector':{}}"), "", JsonLibrary.FIRST);
         try (QueryCursor cursor = new QueryCursor(query, documents("{}", "{}", "{}"), 1_000, 0)) {
             int pauses = 0;
             while (!cursor.finishBatch(() -> true)) {
@@ -165,7 +166,7 @@ class QueryTest {
         String expressions = "{'w':{'$or':[" + ("{'$regex':'" + "\\\\b".repeat(200) + "'},").repeat(20) + "1]}}";
 
         for (String selector : List.of(paths, expressions)) {
-            assertThatThrownBy(() -> Query.parse(json("{'selector':" + selector + "}"), ""))
+            assertThatThrownBy(() -> Query.parse(json("{'selector':" + selector + "}"), "", JsonLibrary.FIRST))
                     .isInstanceOf(QueryException.class)
                     .hasMessageContaining("need more than 8 MiB");
         }
@@ -175,7 +176,7 @@ class QueryTest {
     void aQueryIsChargedForItsCompiledExpressions() {
         ByteString text = json("{'selector':{'w':{'$regex':'" + "\\\\b".repeat(200) + "'}}}");
 
-        assertThat(Query.parse(text, "").heldBytes).isGreaterThan(500_000);
+        assertThat(Query.parse(text, "", JsonLibrary.FIRST).heldBytes).isGreaterThan(500_000);
     }
 
     @Test
@@ -199,7 +200,8 @@ class QueryTest {
 
     @Test
     void aPageBehindADeletedRowLosesItsFirstMatchOnlyIfItIsEndorsed() {
-        Query next = Query.parse(json("{'selector':{}}"), new Bookmark(new Json.Text("k0"), "k0").encode());
+        Query next = Query.parse(
+                json("{'selector':{}}"), new Bookmark(new Json.Text("k0"), "k0").encode(), JsonLibrary.FIRST);
         Documents unchanged = new MemoryDocuments(Map.of("k0", "{}", "k1", "{}", "k2", "{}"), List.of());
         Documents changed = new MemoryDocuments(Map.of("k1", "{}", "k2", "{}"), List.of());
 
@@ -222,7 +224,7 @@ class QueryTest {
         String selector = IntStream.range(0, 101)
                 .mapToObj(number -> "'w" + number + "':1")
                 .collect(Collectors.joining(","));
-        Query query = Query.parse(json("{'selector':{" + selector + "}}"), "");
+        Query query = Query.parse(json("{'selector':{" + selector + "}}"), "", JsonLibrary.FIRST);
 
         try (QueryCursor cursor = new QueryCursor(query, documents(), 1_000, 0)) {
             assertThat(cursor.execution().betterIndex()).isEmpty();
@@ -243,8 +245,8 @@ class QueryTest {
         Documents deep = documents("{'v':" + "[".repeat(9_999) + "]".repeat(9_999) + "}");
 
         assertThat(keys(deep, "{'selector':{'v':{'$all':[[[]]]}}}")).isEmpty();
-        try (QueryCursor cursor =
-                new QueryCursor(Query.parse(json("{'selector':{'v':{'$gt':[[]]}}}"), ""), deep, 1_000, 1)) {
+        try (QueryCursor cursor = new QueryCursor(
+                Query.parse(json("{'selector':{'v':{'$gt':[[]]}}}"), "", JsonLibrary.FIRST), deep, 1_000, 1)) {
             assertThat(cursor.next()).isTrue();
             assertThat(cursor.value().size()).isGreaterThan(19_998);
             assertThat(cursor.bookmark()).startsWith("g1");
@@ -276,7 +278,8 @@ class QueryTest {
         {'selector':{'w':{'$regex':'x'}}}           ;
         """)
     void anIndexIsSuggestedIfItWouldNarrowTheQueryDown(String query, String suggestion) {
-        try (QueryCursor cursor = new QueryCursor(Query.parse(json(query), ""), documents(), 1_000, 0)) {
+        try (QueryCursor cursor =
+                new QueryCursor(Query.parse(json(query), "", JsonLibrary.FIRST), documents(), 1_000, 0)) {
             assertThat(cursor.execution()
                             .betterIndex()
                             .map(ByteString::copyFromUtf8)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.document.Document;
 import dev.grapevine.ledger.document.Json;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.document.JsonReader;
 import dev.grapevine.proto.RecordedNetwork;
 import java.nio.file.Files;
@@ -179,7 +180,7 @@ class RegularExpressionTest {
         String start = "{'t':'" + "a".repeat(1_000);
         Documents documents = new MemoryDocuments(Map.of("in", start + "z'}", "out", start + "y'}"), List.of(index));
 
-        assertThat(index.admits(new Document(ByteString.EMPTY, MemoryDocuments.json(start + "y'}"))))
+        assertThat(index.admits(new Document(ByteString.EMPTY, MemoryDocuments.json(start + "y'}"), JsonLibrary.FIRST)))
                 .isTrue();
         assertThat(MemoryDocuments.keys(documents, "{'selector':{'t':{'$gt':''}},'use_index':'d'}"))
                 .containsExactly("in");

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.query;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.document.JsonLibrary;
 import dev.grapevine.ledger.state.EntryCursor;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
@@ -13,7 +14,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Documents in a map. No index is ever built, so every query scans and sorts. */
-public record MemoryDocuments(Map<String, String> values, List<IndexDefinition> indexes) implements Documents {
+public record MemoryDocuments(Map<String, String> values, List<IndexDefinition> indexes, JsonLibrary library)
+        implements Documents {
+    public MemoryDocuments(Map<String, String> values, List<IndexDefinition> indexes) {
+        this(values, indexes, JsonLibrary.FIRST);
+    }
+
     /** Parses an index definition in which single quotes stand for double quotes. */
     public static IndexDefinition index(String definition) {
         return IndexDefinition.parse(json(definition));
@@ -29,7 +35,8 @@ public record MemoryDocuments(Map<String, String> values, List<IndexDefinition> 
         List<String> lines = new ArrayList<>();
         String bookmark = "";
         for (int results = pageSize; results == pageSize; lines.add(bookmark)) {
-            try (QueryCursor cursor = new QueryCursor(Query.parse(json(query), bookmark), documents, 1_000, pageSize)) {
+            try (QueryCursor cursor = new QueryCursor(
+                    Query.parse(json(query), bookmark, documents.library()), documents, 1_000, pageSize)) {
                 for (results = 0; cursor.next(); results++) {
                     lines.add(cursor.key().toStringUtf8() + "=" + cursor.value().toStringUtf8());
                 }
@@ -42,7 +49,8 @@ public record MemoryDocuments(Map<String, String> values, List<IndexDefinition> 
     /** The keys that a query finds, in their order. */
     public static List<String> keys(Documents documents, String query) {
         List<String> keys = new ArrayList<>();
-        try (QueryCursor cursor = new QueryCursor(Query.parse(json(query), ""), documents, 1_000, 0)) {
+        try (QueryCursor cursor =
+                new QueryCursor(Query.parse(json(query), "", documents.library()), documents, 1_000, 0)) {
             while (cursor.next()) {
                 keys.add(cursor.key().toStringUtf8());
             }
