@@ -146,6 +146,7 @@ final class InterestReader {
             ApplicationPolicy policy = BoundedParser.parseTrusted(serialised, ApplicationPolicy.getDefaultInstance());
             return policy.hasSignaturePolicy()
                     ? SignaturePolicy.compile(policy.getSignaturePolicy())
+                            .then(compiled -> compiled.under(config.rules()))
                     : Verdict.accepted(config.policy(policy.getChannelConfigPolicyReference()));
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-policy", "an endorsement policy cannot be parsed: " + e.getMessage());

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -197,6 +198,28 @@ class EndorsementPlannerTest {
         assertThat(layouts(plan(keyWithThreshold(0).setDisregardNamespacePolicy(true))))
                 .containsExactly(List.of(List.of(one)));
         assertThat(layouts(plan(keyWithThreshold(0)))).containsExactly(List.of(List.of(one)));
+    }
+
+    @Test
+    void aNegativeThresholdHasAPlanOnlyWhereValidationAcceptsIt() {
+        running(PEER1, "lax 1");
+        ChaincodeInterest interest = ChaincodeInterest.newBuilder()
+                .addChaincodes(keyWithThreshold(-1))
+                .build();
+        Definitions definitions = new Definitions(channel.store(), channel.config());
+
+        assertThat(InterestReader.read(
+                                interest,
+                                channel.config().under(FabricRules.V3_1_6).value(),
+                                definitions)
+                        .isAccepted())
+                .isFalse();
+        assertThat(InterestReader.read(
+                                interest,
+                                channel.config().under(FabricRules.V3_1_5).value(),
+                                definitions)
+                        .isAccepted())
+                .isTrue();
     }
 
     @Test
