@@ -199,9 +199,10 @@ class HostedChaincodesTest {
         ChaincodePackage source = new TestArchive()
                 .file("META-INF/statedb/couchdb/indexes/once.json", index("once"))
                 .file("META-INF/statedb/couchdb/indexes/twice.json", index("twice\", \"name\": \"again"))
-                .asPackage("golang", "shop");
-        host.packages.add(source);
-        channel.commit("shop", "escc", source.id());
+                .asPackage("golang", "indexed");
+        List.of(source, SHOP).forEach(host.packages::add);
+        channel.commit("shop", "escc", source.id(), 1);
+        channel.commit("shop", "escc", SHOP.id(), 2);
         IndexCatalog catalog = new IndexCatalog(Map.of(), () -> {});
         channel.documents = Optional.of(new OnlyCatalog(catalog, library));
 
