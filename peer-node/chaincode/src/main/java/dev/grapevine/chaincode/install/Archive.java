@@ -4,6 +4,7 @@ import static com.google.common.io.Files.asByteSource;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
+import dev.grapevine.base.files.FileLookup;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -196,13 +197,13 @@ public final class Archive {
     }
 
     /** Looks from the top, so that a long name costs no more than the directories that exist. */
-    private static int missingDirectories(Path root, Path wanted) {
-        if (Files.isDirectory(wanted)) {
+    private static int missingDirectories(Path root, Path wanted) throws IOException {
+        if (FileLookup.isDirectory(wanted)) {
             return 0;
         }
         Path existing = root;
         for (Path name : root.relativize(wanted)) {
-            if (!Files.isDirectory(existing.resolve(name))) {
+            if (!FileLookup.isDirectory(existing.resolve(name))) {
                 break;
             }
             existing = existing.resolve(name);
