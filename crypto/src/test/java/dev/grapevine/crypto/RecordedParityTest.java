@@ -26,7 +26,9 @@ import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipFile;
 import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
@@ -96,6 +99,31 @@ class RecordedParityTest {
     @Test
     void configurationsAndPoliciesAreJudgedAsByFabric() throws IOException {
         compare(cases("channel"), RecordedParityTest::channel);
+    }
+
+    /** Older releases stop at an ML-DSA CA, so Grapevine accepts one under all rules. They go on at a member with such a key, and refuse it. */
+    @Test
+    void mlDsaIsJudgedAsByFabric316() throws IOException {
+        List<JsonNode> cases;
+        try (InputStream lines =
+                new GZIPInputStream(Files.newInputStream(RecordedNetwork.path("parity/ml-dsa.jsonl.gz")))) {
+            cases = new ObjectMapper()
+                    .readerFor(JsonNode.class)
+                    .<JsonNode>readValues(lines)
+                    .readAll();
+        }
+        assertThat(cases).hasSize(7);
+        for (JsonNode input : cases) {
+            boolean isMember = input.get("name").asText().equals("a member with an ML-DSA key");
+            for (FabricRules rules : FabricRules.values()) {
+                String expected = isMember && rules != FabricRules.V3_1_6
+                        ? "wellFormed=1 refused"
+                        : input.get("v3.1.6").asText();
+                assertThat(identity(input, SignatureProvider.bouncyCastle(), rules))
+                        .as("%s, %s", input.get("name"), rules)
+                        .isEqualTo(expected + (isMember ? DEPENDS : ""));
+            }
+        }
     }
 
     private static List<JsonNode> cases(String kind) throws IOException {

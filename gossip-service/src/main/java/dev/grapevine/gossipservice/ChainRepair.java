@@ -7,6 +7,8 @@ import dev.grapevine.crypto.BlockVerifier;
 import dev.grapevine.crypto.LastConfigIndex;
 import dev.grapevine.crypto.TransactionScan;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Rejection;
@@ -60,7 +62,9 @@ record ChainRepair(FileLedger ledger, Block genesis, SignatureProvider provider)
             return Optional.of(
                     new Rejection("wrong-header", "the copy of block " + number + " does not fit the chain"));
         }
-        ChannelConfig config = ChannelConfig.ofBlock(block(LastConfigIndex.of(previous)), provider)
+        Block configBlock = block(LastConfigIndex.of(previous));
+        ChannelConfig config = AnyRelease.read(
+                        FabricRules.NEWEST, rules -> ChannelConfig.ofBlock(configBlock, provider, rules))
                 .value();
         Optional<Rejection> fault = TransactionScan.checkStored(copy.getData().getDataList())
                 .or(() -> BlockVerifier.checkSignatures(config, copy));

@@ -7,6 +7,8 @@ import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Input;
 import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.crypto.wire.MessageType;
@@ -69,7 +71,10 @@ public record PeerClient(Connection connection, Duration timeout) {
     public ChannelConfig config(String channel) {
         Config config = parse(query("", "cscc", "GetChannelConfig", ByteString.copyFromUtf8(channel)), Config.parser());
         return Input.accepted(
-                ChannelConfig.of(new ChannelId(channel), config, SignatureProvider.bouncyCastle()),
+                AnyRelease.read(
+                        FabricRules.NEWEST,
+                        rules -> ChannelConfig.of(
+                                new ChannelId(channel), config, SignatureProvider.bouncyCastle(), rules)),
                 "the configuration of " + channel + " cannot be read");
     }
 

@@ -10,6 +10,8 @@ import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Input;
 import dev.grapevine.cli.update.KnownMember.Source;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +34,9 @@ final class ChannelState {
 
     private ChannelState(Block block, String origin) {
         config = Input.accepted(
-                ChannelConfig.ofBlock(block, SignatureProvider.bouncyCastle()),
+                AnyRelease.read(
+                        FabricRules.NEWEST,
+                        rules -> ChannelConfig.ofBlock(block, SignatureProvider.bouncyCastle(), rules)),
                 origin + " has no usable channel configuration");
         configBlock = block.getHeader().getNumber();
         ChannelConfig.updateSignatures(block).forEach(signed -> add(signed.identity(), Source.EARLIER_SIGNER));

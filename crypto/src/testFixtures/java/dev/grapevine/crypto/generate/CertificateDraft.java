@@ -63,6 +63,14 @@ final class CertificateDraft {
         }
     }
 
+    static KeyPair mlDsaKeys() {
+        try {
+            return KeyPairGenerator.getInstance("ML-DSA-44", PROVIDER).generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     /** Returns a draft of another certificate with the same name, key, issuer and extensions. */
     CertificateDraft renewal() {
         CertificateDraft copy = new CertificateDraft("copy");
@@ -98,6 +106,7 @@ final class CertificateDraft {
         String algorithm = switch (key.getAlgorithm()) {
             case "EC" -> hash + "withECDSA";
             case "RSA" -> hash + "withRSA";
+            case "ML-DSA-44" -> "ML-DSA-44";
             default -> "Ed25519";
         };
         try {

@@ -309,6 +309,14 @@ public final class ChainShape {
             chain.host = "127.0.0.1";
             chain.names(new GeneralName(GeneralName.iPAddress, chain.host));
         });
+        add(
+                "leaf with an IPv4-mapped address",
+                Accepted.NEVER,
+                chain -> chain.names(dns("localhost"), new GeneralName(GeneralName.iPAddress, "::ffff:10.0.0.1")));
+        add(
+                "leaf with a subject attribute that is no string",
+                Accepted.ALWAYS,
+                chain -> chain.leaf.subject = new X500Name(chain.leaf.subject + ",2.5.4.45=#03020001"));
         add("leaf with the dialled address as a DNS name", Accepted.AS_CLIENT, chain -> {
             chain.host = "127.0.0.1";
             chain.names(dns(chain.host));
@@ -354,6 +362,7 @@ public final class ChainShape {
                 Accepted.NEVER,
                 ca -> ca.put(Extension.keyUsage, true, new KeyUsage(KeyUsage.cRLSign)));
         at.add("with RSA", Accepted.ALWAYS, ca -> ca.keys = RSA);
+        at.add("with ML-DSA", Accepted.ALWAYS, ca -> ca.keys = CertificateDraft.mlDsaKeys());
         at.add("with short RSA", Accepted.NEVER, ca -> ca.keys = SHORT_RSA);
         at.add("with Ed25519", Accepted.ALWAYS, ca -> ca.keys = CertificateDraft.keys("Ed25519", 255));
         at.add(

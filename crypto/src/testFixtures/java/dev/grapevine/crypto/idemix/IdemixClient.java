@@ -140,13 +140,21 @@ public record IdemixClient(ByteString idBytes, BigInteger secret, BigInteger bli
 
     @Override
     public ByteString sign(ByteString payload) {
-        BigInteger first = Scalars.hash(Scalars.write(secret), payload);
-        BigInteger second = Scalars.hash(Scalars.write(blinding), payload);
+        return sign(
+                payload, Scalars.hash(Scalars.write(secret), payload), Scalars.hash(Scalars.write(blinding), payload));
+    }
+
+    /** Signs with a commitment at infinity, written as strict releases write it. That reveals the secret key. */
+    public ByteString signAtInfinity(ByteString payload) {
+        return sign(payload, BigInteger.ZERO, BigInteger.ZERO);
+    }
+
+    private ByteString sign(ByteString payload, BigInteger first, BigInteger second) {
         BigInteger nonce = Scalars.hash(payload);
         BigInteger challenge = Scalars.challenge(
                 nonce,
                 Pseudonym.LABEL,
-                ISSUER.hSk.timesPlus(first, ISSUER.hRand, second).write(),
+                ISSUER.hSk.timesPlus(first, ISSUER.hRand, second).write(true),
                 ISSUER.hSk.timesPlus(secret, ISSUER.hRand, blinding).write(),
                 ISSUER.hash(),
                 payload);

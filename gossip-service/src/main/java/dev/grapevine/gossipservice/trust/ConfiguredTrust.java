@@ -55,7 +55,10 @@ public final class ConfiguredTrust implements ChannelTrust {
 
     @Override
     public Verdict<ChannelSettings> open(ChannelId channel, ByteString configBlock) {
-        return open(channel, configBlock, block -> ChannelConfig.ofBlock(block, provider));
+        return open(
+                channel,
+                configBlock,
+                block -> AnyRelease.read(FabricRules.NEWEST, rules -> ChannelConfig.ofBlock(block, provider, rules)));
     }
 
     /**

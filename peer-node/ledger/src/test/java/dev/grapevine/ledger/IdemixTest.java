@@ -11,9 +11,12 @@ import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.idemix.IdemixClient;
+import dev.grapevine.crypto.idemix.WireMessage;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.form.UndecidableException;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Config;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
@@ -42,11 +45,16 @@ class IdemixTest {
         assertThat(channel.codes(channel.idemixOrganisation())).containsExactly(VALID);
     }
 
-    private String reason(SigningIdentity creator, SigningIdentity... endorsers) {
-        Envelope transaction = channel.draft(
-                        creator, "shop", ChaincodeChanges.of("shop").write("key", "value"))
+    private Envelope write(SigningIdentity creator, String chaincode, SigningIdentity... endorsers) {
+        return channel.draft(creator, chaincode, ChaincodeChanges.of(chaincode).write("key", "value"))
                 .endorsedBy(List.of(endorsers));
-        return channel.commit(transaction).reasons().get(0).text();
+    }
+
+    private String reason(SigningIdentity creator, SigningIdentity... endorsers) {
+        return channel.commit(write(creator, "shop", endorsers))
+                .reasons()
+                .get(0)
+                .text();
     }
 
     @Test
@@ -102,15 +110,73 @@ class IdemixTest {
                 .hasMessageContaining("the revocation key is not");
     }
 
-    /** Adds an organisation. The last occurrence of a field counts, so its MSP differs from the recorded one in two fields. */
+    @Test
+    void anIssuerOfAnotherSchemeStopsValidationOnlyWhereItsMembersCount() {
+        channel.with(
+                "abroad",
+                Policies.of(outOf(1, a(MSPRoleType.MEMBER, "AnonymousMSP2"))),
+                CollectionConfigPackage.getDefaultInstance());
+        assertThat(channel.codes(channel.configuration(root -> with(
+                        root,
+                        IdemixMSPConfig.newBuilder()
+                                .setName("AnonymousMSP2")
+                                .setIpk(ByteString.copyFrom(new byte[96]))))))
+                .containsExactly(VALID);
+        SigningIdentity foreigner = new Foreigner();
+
+        // The policy of the chaincode does not name the foreigner's MSP.
+        assertThat(channel.codes(write(MEMBER, "shop", foreigner, ADMIN))).containsExactly(VALID);
+        assertThat(reason(MEMBER, foreigner)).contains("does not name its organisation");
+        assertThat(channel.config().dependsOnRelease()).isFalse();
+        assertThat(channel.config()
+                        .msps()
+                        .deserializeAny(foreigner.serialized())
+                        .rejection()
+                        .detail())
+                .isEqualTo(
+                        "the members of the Idemix MSP AnonymousMSP2 cannot be verified: its issuer uses the scheme BBS+, which Grapevine does not support");
+
+        assertThatThrownBy(() -> channel.commit(write(foreigner, "shop", ADMIN)))
+                .isInstanceOf(UndecidableException.class)
+                .hasMessageContainingAll("BBS+", "has a creator of that MSP");
+
+        assertThatThrownBy(() -> channel.commit(write(MEMBER, "abroad", foreigner)))
+                .isInstanceOf(UndecidableException.class)
+                .hasMessageContaining("has an endorser of that MSP");
+    }
+
+    private record Foreigner() implements SigningIdentity {
+        @Override
+        public MspId mspId() {
+            return new MspId("AnonymousMSP2");
+        }
+
+        @Override
+        public ByteString serialized() {
+            return WireMessage.of(ByteString.copyFromUtf8(mspId().name()), MEMBER.idBytes());
+        }
+
+        @Override
+        public PkiId pkiId() {
+            return MEMBER.pkiId();
+        }
+
+        @Override
+        public ByteString sign(ByteString payload) {
+            return MEMBER.sign(payload);
+        }
+    }
+
     private static ConfigGroup withBrokenRevocationKey(ConfigGroup root) {
+        return with(
+                root,
+                IdemixMSPConfig.newBuilder().setName("BrokenMSP").setRevocationPk(ByteString.copyFromUtf8("no key")));
+    }
+
+    /** Adds an organisation. The last occurrence of a field counts, so its MSP differs from the recorded one in the given fields. */
+    private static ConfigGroup with(ConfigGroup root, IdemixMSPConfig.Builder changes) {
         MSPConfig.Builder msp = IdemixClient.mspConfig().toBuilder();
-        msp.setConfig(msp.getConfig()
-                .concat(IdemixMSPConfig.newBuilder()
-                        .setName("BrokenMSP")
-                        .setRevocationPk(ByteString.copyFromUtf8("no key"))
-                        .build()
-                        .toByteString()));
+        msp.setConfig(msp.getConfig().concat(changes.build().toByteString()));
         ConfigGroup.Builder organisation = IdemixClient.organisation().toBuilder();
         organisation.putValues(
                 "MSP",

@@ -74,6 +74,7 @@ class ChainTrustTest {
         "root with path length 0, path length constraint",
         "intermediate for clients, exclude serverAuth",
         "leaf signed with SHA-1, is insecure",
+        "leaf with an IPv4-mapped address, is an IPv4-mapped IPv6 address",
         "leaf without a subject, has a form that Java cannot read"
     })
     void namesTheFault(String shape, String fault) {
@@ -90,6 +91,19 @@ class ChainTrustTest {
         assertThatThrownBy(() ->
                         handshake(ChainShape.named("leaf for another host").sample()))
                 .hasMessageContaining("not for localhost but for example.com");
+    }
+
+    @Test
+    void anMlDsaKeyServesACaButNoLeaf() throws Exception {
+        Sample sample = ChainShape.named("intermediate with ML-DSA").sample();
+        handshake(sample);
+
+        X509Certificate leaf = sample.shown().get(1);
+        String fault = "has an ML-DSA key, which Grapevine's TLS library cannot use";
+        assertThat(TlsTrust.refusal(List.of(leaf), sample.trusted()).orElseThrow())
+                .contains(fault);
+        ByteString text = pem(leaf.getEncoded());
+        assertThatThrownBy(() -> TlsCredentials.ofPem(text, text)).hasMessageContaining(fault);
     }
 
     private static void handshake(Sample sample) throws Exception {

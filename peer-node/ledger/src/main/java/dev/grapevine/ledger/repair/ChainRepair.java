@@ -6,6 +6,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
@@ -26,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.common.Config;
 
 /** Appends the blocks of a damaged ledger to a new one, and fetches those that are damaged. Each must continue the hash chain. */
 final class ChainRepair {
@@ -81,12 +84,15 @@ final class ChainRepair {
         }
     }
 
+    /** Fetched blocks are verified under these rules, which accept a block that only an older release would commit. */
     private Optional<ChannelConfig> ofBlock(Block block) {
-        return ChannelConfig.ofBlock(block, provider).accepted();
+        return AnyRelease.read(FabricRules.ORIGINAL, rules -> ChannelConfig.ofBlock(block, provider, rules))
+                .accepted();
     }
 
     private Optional<ChannelConfig> ofState(ByteString envelope) throws InvalidProtocolBufferException {
-        return ChannelConfig.of(channel, ChannelConfig.parseEnvelope(envelope).getConfig(), provider)
+        Config config = ChannelConfig.parseEnvelope(envelope).getConfig();
+        return AnyRelease.read(FabricRules.ORIGINAL, rules -> ChannelConfig.of(channel, config, provider, rules))
                 .accepted();
     }
 
