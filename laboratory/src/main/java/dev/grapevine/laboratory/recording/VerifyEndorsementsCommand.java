@@ -102,6 +102,9 @@ public final class VerifyEndorsementsCommand implements Callable<Integer> {
         if (line.path("chaincode").asText().equals("lscc")) {
             return; // Gone since v3, and not here either.
         }
+        if (line.path("name").asText().equals("validation parameter: not a policy")) {
+            return; // Refused since v3.1.6, and here too.
+        }
         proposals++;
         ObjectNode result = Json.object().put("n", line.path("n").asInt());
         try {
