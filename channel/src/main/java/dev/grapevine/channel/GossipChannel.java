@@ -46,7 +46,7 @@ public final class GossipChannel {
     private final NodePorts ports;
     private final ChannelId id;
     private final ChannelView view;
-    private final StateInfoCache stateInfo = new StateInfoCache();
+    private final StateInfoCache stateInfo;
     private final StateInfoIntake stateInfoIntake;
     private final EarlyStateInfo earlyStateInfo;
     private final StateInfoPublisher own;
@@ -84,6 +84,8 @@ public final class GossipChannel {
         periodic = new PeriodicTasks(ports.scheduler());
         tracker = new MembershipTracker(id, ports.meters());
         recount = new Alarm(ports.scheduler());
+        // Our own state info has a share of its own, so that it does not give way for our organisation's.
+        stateInfo = new StateInfoCache(peer -> peer.equals(ports.self().pkiId()) ? peer : ports.organisationOf(peer));
         view = new ChannelView(ports, join, stateInfo);
         StateInfoSpread stateInfoSpread = new StateInfoSpread(node, ports, view, stateInfo);
         own = new StateInfoPublisher(ports, id, incarnation, stateInfoSpread);

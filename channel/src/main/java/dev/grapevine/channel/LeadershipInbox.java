@@ -20,7 +20,12 @@ final class LeadershipInbox {
     LeadershipInbox(GossipNode node, GossipConfig config) {
         this.ports = node.ports();
         this.node = node;
-        this.seen = new MessageStore<>(LeadershipInbox::creator, MAX_BYTES, ports.scheduler(), config.leadershipLife());
+        this.seen = new MessageStore<>(
+                LeadershipInbox::creator,
+                LeadershipInbox::creator,
+                MAX_BYTES,
+                ports.scheduler(),
+                config.leadershipLife());
     }
 
     private static PkiId creator(SignedGossipMessage message) {

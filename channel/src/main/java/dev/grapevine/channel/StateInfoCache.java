@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
@@ -15,7 +16,7 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
  * The newest state info of every peer in a channel, our own among them. It has no time to live: an entry stays while
  * discovery knows its peer, alive or dead. The caller has verified every message.
  *
- * <p>The messages of one channel take at most 32 MiB, and further ones are dropped.
+ * <p>The messages of one channel take at most 32 MiB. Beyond that, the organisation that takes most loses its largest ones.
  */
 final class StateInfoCache {
     /** Bound on the state info kept for one channel. */
@@ -23,8 +24,8 @@ final class StateInfoCache {
 
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
-    private final MessageStore<PkiId> store = new MessageStore<>(StateInfoCache::subject, MAX_BYTES);
-    /** Heights that peers have said themselves since their state info. Never gone through, only looked up. */
+    private final MessageStore<PkiId> store;
+    /** Heights that peers have said themselves since their state info. */
     private final Map<PkiId, Long> heard = new HashMap<>();
 
     private long version;
@@ -33,13 +34,24 @@ final class StateInfoCache {
     /** No height held is greater; one that was may have been superseded by a smaller. */
     private long highest;
 
+    /** @param owner returns whose share of the bytes a peer's state info counts towards */
+    StateInfoCache(Function<PkiId, ?> owner) {
+        store = new MessageStore<>(StateInfoCache::subject, message -> owner.apply(subject(message)), MAX_BYTES);
+    }
+
     boolean isFresh(SignedGossipMessage stateInfo) {
         return store.isFresh(stateInfo);
     }
 
     MessageStore.Outcome add(SignedGossipMessage stateInfo) {
         boolean onlyHeight = isOnlyHeight(stateInfo);
+        int expected = size() + (contains(subject(stateInfo)) ? 0 : 1);
         MessageStore.Outcome outcome = store.add(stateInfo);
+        if (size() < expected) {
+            // Some have given way.
+            heard.keySet().removeIf(peer -> !contains(peer));
+            changed();
+        }
         if (outcome == MessageStore.Outcome.ADDED) {
             heard.remove(subject(stateInfo));
             highest = higher(highest, stateInfo);

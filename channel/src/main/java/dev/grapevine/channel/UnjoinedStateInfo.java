@@ -24,6 +24,7 @@ final class UnjoinedStateInfo {
         this.ports = node.ports();
         this.seen = new MessageStore<>(
                 UnjoinedStateInfo::peerAndChannel,
+                StateInfoCache::subject,
                 StateInfoCache.MAX_BYTES,
                 ports.scheduler(),
                 config.unjoinedStateInfoLife());

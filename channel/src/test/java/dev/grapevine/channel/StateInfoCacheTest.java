@@ -3,6 +3,7 @@ package dev.grapevine.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.channel.store.MessageStore;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -44,8 +45,9 @@ class StateInfoCacheTest {
                 .build());
     }
 
+    /** The first letter of a peer's name is its organisation. */
     private static StateInfoCache cache() {
-        return new StateInfoCache();
+        return new StateInfoCache(peer -> peer.bytes().byteAt(0));
     }
 
     @Test
@@ -60,7 +62,52 @@ class StateInfoCacheTest {
                     SignedGossipMessage.unsigned(message.build()).wire()));
         }
 
-        assertThat(cache.size()).isEqualTo(10);
+        assertThat(cache.size()).isBetween(9, 10);
+    }
+
+    private static SignedGossipMessage announcing(String peer, int bytes) {
+        return SignedGossipMessage.unsigned(GossipMessage.newBuilder()
+                .setStateInfo(info(1, "x".repeat(bytes)).toBuilder().setPkiId(ByteString.copyFromUtf8(peer)))
+                .build());
+    }
+
+    private static PkiId id(String peer) {
+        return new PkiId(ByteString.copyFromUtf8(peer));
+    }
+
+    /** Announces ever less, until not even the smallest message would fit. */
+    private static void fill(StateInfoCache cache, String organisation, int largest) {
+        int count = 0;
+        for (int bytes = largest; bytes > 0; bytes /= 2) {
+            long room = StateInfoCache.MAX_BYTES
+                    - cache.all().stream().mapToLong(MessageStore::cost).sum();
+            for (; room >= bytes + 64; count++) {
+                SignedGossipMessage message = announcing(organisation + count, bytes);
+                room -= MessageStore.cost(message);
+                cache.add(message);
+            }
+        }
+    }
+
+    @Test
+    void largeAnnouncementsKeepOutNoPeerOfTheirOwnOrganisation() {
+        StateInfoCache cache = cache();
+        cache.add(announcing("A-old", 1000));
+        fill(cache, "A", 1 << 20);
+
+        assertThat(cache.add(announcing("A-new", 1000))).isEqualTo(MessageStore.Outcome.ADDED);
+
+        assertThat(cache.contains(id("A-old"))).isTrue();
+        assertThat(cache.all().stream().mapToLong(MessageStore::cost).sum())
+                .isLessThanOrEqualTo(StateInfoCache.MAX_BYTES);
+    }
+
+    @Test
+    void manySmallAnnouncementsKeepOutNoLargerOneOfAnotherOrganisation() {
+        StateInfoCache cache = cache();
+        fill(cache, "A", 8000);
+
+        assertThat(cache.add(announcing("B", 100_000))).isEqualTo(MessageStore.Outcome.ADDED);
     }
 
     @Test

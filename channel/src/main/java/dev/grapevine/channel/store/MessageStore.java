@@ -4,10 +4,13 @@ import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -16,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The newest message of each subject: state info and leadership messages. There is one entry for each, so a new message need not be
  * compared with all others, as Fabric does.
+ *
+ * <p>In a full store, the owner that takes most loses its largest messages. So no owner keeps out another, and large messages keep out no
+ * ordinary one of the same owner.
  */
 public final class MessageStore<K> {
     /** The results of adding a message. */
@@ -24,11 +30,15 @@ public final class MessageStore<K> {
         ADDED,
         /** The same or a newer one is remembered already. */
         STALE,
-        /** The store's bytes are used up. */
+        /** The store's bytes are used up, and the message was among those that gave way. */
         FULL
     }
 
+    /** A full store frees this part of its bytes at once, because the choice takes a pass over all messages. */
+    private static final int FREED_PART = 16;
+
     private final Function<SignedGossipMessage, K> subject;
+    private final Function<SignedGossipMessage, ?> owner;
     private final long maxBytes;
     private final Map<K, Entry> entries = new LinkedHashMap<>();
     private @Nullable Aging<K> aging;
@@ -47,16 +57,23 @@ public final class MessageStore<K> {
      * A store whose messages stay until they are superseded or removed.
      *
      * @param subject what a message is about: a peer, say
+     * @param owner whose share of the bytes a message counts towards
      */
-    public MessageStore(Function<SignedGossipMessage, K> subject, long maxBytes) {
+    public MessageStore(
+            Function<SignedGossipMessage, K> subject, Function<SignedGossipMessage, ?> owner, long maxBytes) {
+        this.owner = owner;
         this.subject = subject;
         this.maxBytes = maxBytes;
     }
 
     /** A store that hides a message after {@code timeToLive} and forgets it after twice that. */
     public MessageStore(
-            Function<SignedGossipMessage, K> subject, long maxBytes, Scheduler scheduler, Duration timeToLive) {
-        this(subject, maxBytes);
+            Function<SignedGossipMessage, K> subject,
+            Function<SignedGossipMessage, ?> owner,
+            long maxBytes,
+            Scheduler scheduler,
+            Duration timeToLive) {
+        this(subject, owner, maxBytes);
         this.aging = new Aging<>(scheduler, timeToLive, this::hide, this::drop);
     }
 
@@ -74,24 +91,47 @@ public final class MessageStore<K> {
                         : content.getLeadershipMsg().getTimestamp());
     }
 
-    /** Stores a verified message if it is fresh and there is room. */
+    /** Stores a verified message if it is fresh. Others may give way. */
     public Outcome add(SignedGossipMessage message) {
         if (!isFresh(message)) {
             return Outcome.STALE;
         }
         K key = subject.apply(message);
-        Entry held = entries.get(key);
-        long freed = held == null ? 0 : cost(held.message);
-        if (bytes - freed + cost(message) > maxBytes) {
-            return Outcome.FULL;
-        }
         drop(key);
         entries.put(key, new Entry(message));
         bytes += cost(message);
         if (aging != null) {
             aging.add(key);
         }
-        return Outcome.ADDED;
+        if (bytes > maxBytes) {
+            makeRoom();
+        }
+        return entries.containsKey(key) ? Outcome.ADDED : Outcome.FULL;
+    }
+
+    /** One owner's messages, the largest first. */
+    private static final class Share {
+        private final Queue<SignedGossipMessage> messages =
+                new PriorityQueue<>(Comparator.comparingLong(message -> -cost(message)));
+        private long bytes;
+    }
+
+    private void makeRoom() {
+        Map<Object, Share> shares = new LinkedHashMap<>();
+        for (Entry entry : entries.values()) {
+            Share share = shares.computeIfAbsent(owner.apply(entry.message), first -> new Share());
+            share.messages.add(entry.message);
+            share.bytes += cost(entry.message);
+        }
+        Queue<Share> greediest = new PriorityQueue<>(Comparator.comparingLong(share -> -share.bytes));
+        greediest.addAll(shares.values());
+        while (bytes > maxBytes - maxBytes / FREED_PART) {
+            Share share = greediest.remove();
+            SignedGossipMessage largest = share.messages.remove();
+            share.bytes -= cost(largest);
+            drop(subject.apply(largest));
+            greediest.add(share);
+        }
     }
 
     /** A long list of chaincodes takes far more heap than bytes on the wire. */

@@ -18,8 +18,8 @@ class MessageStoreTest {
     private static final ByteString BOB = ByteString.copyFromUtf8("bob");
 
     private final VirtualTime time = new VirtualTime(1);
-    private final MessageStore<ByteString> store =
-            new MessageStore<>(message -> message.message().getStateInfo().getPkiId(), 10_000, time.newNode(), LIFE);
+    private final MessageStore<ByteString> store = new MessageStore<>(
+            message -> message.message().getStateInfo().getPkiId(), message -> "", 10_000, time.newNode(), LIFE);
 
     private static SignedGossipMessage message(ByteString of, long sequence, int size) {
         return SignedGossipMessage.unsigned(GossipMessage.newBuilder()
@@ -88,11 +88,15 @@ class MessageStoreTest {
     }
 
     @Test
-    void takesNothingMoreWhenItsBytesAreUsedUpButStillReplaces() {
+    void theLargestMessageGivesWayWhenTheBytesAreUsedUp() {
         assertThat(store.add(message(ALICE, 1, 9_000))).isEqualTo(Outcome.ADDED);
 
-        assertThat(store.add(message(BOB, 1, 2_000))).isEqualTo(Outcome.FULL);
         assertThat(store.add(message(ALICE, 2, 9_500))).isEqualTo(Outcome.ADDED);
+
+        assertThat(store.add(message(BOB, 1, 2_000))).isEqualTo(Outcome.ADDED);
+        assertThat(store.get(ALICE)).isEmpty();
+        assertThat(store.add(message(ALICE, 3, 9_500))).isEqualTo(Outcome.FULL);
+        assertThat(store.get(BOB)).isPresent();
         assertThat(store.bytes()).isLessThanOrEqualTo(10_000);
     }
 

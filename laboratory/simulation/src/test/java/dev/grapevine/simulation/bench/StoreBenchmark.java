@@ -37,7 +37,7 @@ public class StoreBenchmark {
     private long number;
 
     private static MessageStore<ByteString> emptyStore() {
-        return new MessageStore<>(message -> message.message().getStateInfo().getPkiId(), MAX_BYTES);
+        return new MessageStore<>(message -> message.message().getStateInfo().getPkiId(), message -> "", MAX_BYTES);
     }
 
     @Setup
