@@ -31,15 +31,32 @@ final class FileDescriptors {
     /** Backups, snapshots and repairs open copies of a database. An error recommends room for so many. */
     private static final int TEMPORARY = 4;
 
-    private static final FileDescriptors OF_PROCESS = new FileDescriptors(shareOf(limitOfProcess()));
+    /** Under a low limit, the jars take much of that rest. This part of all handles still remains for connections. */
+    private static final int FREE_PART = 4;
+
+    private static final FileDescriptors OF_PROCESS =
+            ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                    ? of(system.getMaxFileDescriptorCount(), system.getOpenFileDescriptorCount())
+                    : new FileDescriptors(Long.MAX_VALUE);
 
     private final long limit;
+    private final long taken;
     private final AtomicInteger databases = new AtomicInteger();
     private final AtomicInteger expected = new AtomicInteger();
 
     /** @param limit for all databases together */
     FileDescriptors(long limit) {
+        this(limit, 0);
+    }
+
+    private FileDescriptors(long limit, long taken) {
         this.limit = limit;
+        this.taken = taken;
+    }
+
+    /** @param taken the handles that the process has open before its first database */
+    static FileDescriptors of(long handles, long taken) {
+        return new FileDescriptors(Math.min(shareOf(handles), handles - handles / FREE_PART - taken), taken);
     }
 
     static FileDescriptors ofProcess() {
@@ -51,12 +68,6 @@ final class FileDescriptors {
         return Math.max(handles / SHARE, handles - MOST_RESERVED);
     }
 
-    private static long limitOfProcess() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                ? system.getMaxFileDescriptorCount()
-                : Long.MAX_VALUE;
-    }
-
     /**
      * To be called before a database is opened, and followed by {@link #release}.
      *
@@ -65,12 +76,12 @@ final class FileDescriptors {
     void claim() {
         int open = databases.getAndUpdate(count -> isEnoughFor(count + 1) ? count + 1 : count);
         if (!isEnoughFor(open + 1)) {
-            int each = SHARE * (LASTING + FEWEST_TABLES);
+            long each = (long) SHARE * (LASTING + FEWEST_TABLES);
             throw new LedgerException(
                     "this process has too few file descriptors for more than " + open
                             + " ledgers; raise its limit (ulimit -n, or LimitNOFILE with systemd) to "
-                            + each + " for each channel, plus " + TEMPORARY * each
-                            + " for backups, snapshots and repairs",
+                            + each + " for each channel, plus " + (TEMPORARY * each + SHARE * taken)
+                            + " for the program's files, backups, snapshots and repairs",
                     null);
         }
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.chain.LedgerException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FileDescriptorsTest {
     @Test
@@ -32,6 +34,15 @@ class FileDescriptorsTest {
     void reservesHalfOfASmallLimitAndAFixedPartOfALargeOne() {
         assertThat(FileDescriptors.shareOf(1024)).isEqualTo(512);
         assertThat(FileDescriptors.shareOf(20_000)).isEqualTo(14_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, 6", "1024, 42"})
+    void leavesAQuarterFreeBesideTheFilesThatAreOpenAtTheStart(int limit, int databases) {
+        FileDescriptors handles = FileDescriptors.of(limit, 115);
+
+        assertThat(tables(handles, databases)).isEqualTo(6);
+        assertThatThrownBy(handles::claim).hasMessageContaining("24 for each channel, plus 326");
     }
 
     /** Opens and closes databases until there are so many. */
