@@ -189,6 +189,13 @@ final class CatchUp {
             return null;
         }
         BlockRange asked = ask(best.get(), first, Math.min(length, longest(best.get())));
+        log.debug(
+                "Requesting blocks: channel={} blocks={} source={} way={} next={}",
+                context.channel(),
+                asked,
+                best.get().source().peer(),
+                way,
+                buffer.next());
         if (races) {
             border.raced(asked, best.get(), offers);
         }

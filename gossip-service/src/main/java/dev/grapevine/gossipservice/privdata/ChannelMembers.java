@@ -34,6 +34,11 @@ public interface ChannelMembers {
         return false;
     }
 
+    /** Whether a member has reported within some time that bulk data from this peer is arriving. */
+    default boolean isReceiving(RemotePeer member, Duration within) {
+        return false;
+    }
+
     /** Sends without blocking and without a promise. */
     void send(SignedGossipMessage message, RemotePeer receiver);
 

@@ -22,6 +22,9 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  *
  * <p>A receiver is late after 500 ms plus a second per megabyte, or after half of the timeout if that comes first. For
  * the next 10 s, it is the endorser's last choice.
+ *
+ * <p>A push overtakes the blocks in the queue, but not one that is being sent, which takes seconds on a full line. So a required copy gets more time
+ * while its receiver reports arriving data, unless the pushes themselves may be the load.
  */
 public final class Pushes {
     /** A member is late after this time, plus the time that the write set takes at 1 MB/s. */
@@ -31,6 +34,12 @@ public final class Pushes {
 
     /** The copies that are not required get this time, so that they usually arrive before their block and need not be pulled. */
     private static final Duration OPTIONAL_WAIT = Duration.ofMillis(250);
+
+    /** A push that waits behind a block gets so many timeouts in all. */
+    private static final int MOST_TIMEOUTS = 4;
+
+    /** A thin line carries so many bytes of pushes in a second, so they alone cause no timeout. */
+    private static final long LIGHT_LOAD = 128 << 10;
 
     private static final Duration FAILURE_MEMORY = Duration.ofSeconds(10);
 
@@ -43,6 +52,9 @@ public final class Pushes {
     private final ChannelMembers members;
     private final Duration timeout;
     private final Map<RemotePeer, Long> failedAt = new HashMap<>();
+
+    /** The bytes that each member has yet to acknowledge. */
+    private final Map<RemotePeer, Long> unacknowledged = new HashMap<>();
 
     public Pushes(Scheduler scheduler, ChannelMembers members, SettingValues config) {
         this.scheduler = scheduler;
@@ -79,7 +91,7 @@ public final class Pushes {
      * Sends a write set to the first {@code maxPeerCount} candidates, and to further ones while required copies are missing.
      *
      * @param candidates members of the collection, the healthy ones first
-     * @param done told the outcome once, within the timeout
+     * @param done told the outcome once
      */
     public void push(
             SignedGossipMessage message,
@@ -89,7 +101,7 @@ public final class Pushes {
         Push push = new Push(message, candidates, collection.getRequiredPeerCount(), done);
         for (RemotePeer member : candidates.subList(0, Math.min(collection.getMaximumPeerCount(), candidates.size()))) {
             if (isHealthy(member) || push.lacksReceivers()) {
-                push.sendTo(member);
+                push.sendTo(member, 1);
             } else {
                 members.send(message, member);
             }
@@ -103,7 +115,7 @@ public final class Pushes {
         private final Deque<RemotePeer> untried;
         private final int required;
         private final Consumer<Copies> done;
-        private final long deadline = scheduler.nanoTime() + timeout.toNanos();
+        private final long begun = scheduler.nanoTime();
         private final Alarm end = new Alarm(scheduler);
 
         /** The receivers that have neither responded nor become late. */
@@ -126,24 +138,43 @@ public final class Pushes {
             return copies + expected.size() < required;
         }
 
-        void sendTo(RemotePeer member) {
+        private long nanosLeft(int timeouts) {
+            return begun + timeouts * timeout.toNanos() - scheduler.nanoTime();
+        }
+
+        /** @param timeouts after which this attempt ends, counted from the start of the push */
+        void sendTo(RemotePeer member, int timeouts) {
             untried.remove(member);
             expected.add(member);
             inFlight++;
-            long left = deadline - scheduler.nanoTime();
+            unacknowledged.merge(member, (long) message.size(), Long::sum);
             long usual = LATE.toNanos() + message.size() * NANOS_PER_BYTE;
             Alarm late = new Alarm(scheduler);
             late.set(Duration.ofNanos(Math.min(usual, timeout.toNanos() / 2)), () -> giveUp(member));
-            members.push(message, List.of(member), Duration.ofNanos(left), stored -> {
+            members.push(message, List.of(member), Duration.ofNanos(nanosLeft(timeouts)), stored -> {
                 late.cancel();
                 inFlight--;
+                boolean isLight = unacknowledged.getOrDefault(member, 0L) <= LIGHT_LOAD;
+                unacknowledged.merge(member, (long) -message.size(), Long::sum);
+                unacknowledged.remove(member, 0L);
                 if (stored.count() > 0) {
                     count(member);
+                } else if (isLight && deservesMoreTime(member, timeouts)) {
+                    // The second copy has the same nonce, so the acknowledgement of either counts.
+                    sendTo(member, timeouts + 1);
                 } else {
                     failure = failure.isEmpty() ? stored.failure() : failure;
                     giveUp(member);
                 }
             });
+        }
+
+        private boolean deservesMoreTime(RemotePeer member, int timeouts) {
+            return copies < required
+                    && timeouts < MOST_TIMEOUTS
+                    && nanosLeft(timeouts) <= 0
+                    && nanosLeft(timeouts + 1) > 0
+                    && members.isReceiving(member, timeout);
         }
 
         private void count(RemotePeer member) {
@@ -164,8 +195,8 @@ public final class Pushes {
             if (finished) {
                 return;
             }
-            while (lacksReceivers() && !untried.isEmpty() && deadline - scheduler.nanoTime() > 0) {
-                sendTo(untried.element());
+            while (lacksReceivers() && !untried.isEmpty() && nanosLeft(1) > 0) {
+                sendTo(untried.element(), 1);
             }
             if (inFlight == 0 || (copies >= required && expected.isEmpty())) {
                 finish();

@@ -46,6 +46,13 @@ public record CollectionPeers(GossipChannel channel, NodePorts ports) implements
     }
 
     @Override
+    public boolean isReceiving(RemotePeer member, Duration within) {
+        PkiId id = member.pkiId();
+        long now = ports.scheduler().nanoTime();
+        return id != null && ports.membership().progressAt(id).stream().anyMatch(at -> now - at < within.toNanos());
+    }
+
+    @Override
     public void send(SignedGossipMessage message, RemotePeer receiver) {
         ports.comm().send(message, receiver);
     }
@@ -76,11 +83,7 @@ public record CollectionPeers(GossipChannel channel, NodePorts ports) implements
 
     /** A receiver that reports arriving data is not silent, so a gateway does not repeat the endorsement for it. */
     private String explain(RemotePeer receiver, String reason) {
-        PkiId id = receiver.pkiId();
-        long now = ports.scheduler().nanoTime();
-        boolean isOverloaded = id != null
-                && reason.startsWith("no acknowledgement")
-                && ports.membership().progressAt(id).stream().anyMatch(at -> now - at < RECENT.toNanos());
+        boolean isOverloaded = reason.startsWith("no acknowledgement") && isReceiving(receiver, RECENT);
         if (reason.equals("bulk-lane-full")) {
             return "the connection is overloaded: its queue is full";
         }
