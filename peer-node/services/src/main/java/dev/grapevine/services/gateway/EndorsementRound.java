@@ -120,6 +120,9 @@ final class EndorsementRound {
                 && (mustHurry() || candidates.stream().noneMatch(peer -> standing(peer) == Standing.UNTRIED))) {
             candidates.addAll(opening.others().get());
         }
+        if (failures.values().stream().anyMatch(EndorserAnswer::isIncomplete)) {
+            candidates.removeIf(peer -> !peer.member().isExtended());
+        }
         if (mustHurry()) {
             ask(attempts, candidates);
         } else {
@@ -186,7 +189,19 @@ final class EndorsementRound {
 
     private Standing standing(VisiblePeer peer) {
         Standing here = asked.get(peer.pkiId());
-        return here == null ? health.standing(peer, proposal) : here;
+        if (here != null) {
+            return here;
+        }
+        return mayBeIncompleteToo(peer) ? Standing.FAILED : health.standing(peer, proposal);
+    }
+
+    /** A Go peer does not replace a sibling that has refused an incomplete result, unless another endorser's result is there to compare. */
+    private boolean mayBeIncompleteToo(VisiblePeer peer) {
+        return first == null
+                && !peer.member().isExtended()
+                && failures.values().stream()
+                        .anyMatch(failure -> failure.isIncomplete()
+                                && failure.endorser().organisation().equals(peer.organisation()));
     }
 
     private List<VisiblePeer> unasked(List<VisiblePeer> peers) {

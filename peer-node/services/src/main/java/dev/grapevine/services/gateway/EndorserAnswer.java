@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ record EndorserAnswer(
     private static final int OK = 200;
     private static final int ERRORS = 400;
     private static final int SERVER_ERROR = 500;
+    private static final Pattern INCOMPLETE =
+            Pattern.compile("could miss keys|serves no key history|key history is incomplete");
 
     static EndorserAnswer of(
             RemoteNode endorser, @Nullable ProposalResponse response, @Nullable Throwable failure, Metadata received) {
@@ -81,6 +84,14 @@ record EndorserAnswer(
     /** Whether the chaincode failed for want of a private value, which another peer may have. */
     boolean lacksPrivateData() {
         return kinds.contains(Refusal.PRIVATE_DATA_MISSING);
+    }
+
+    /**
+     * Whether a query or a key's history was refused because it might be incomplete. A Go peer returns such a result without a word, so it cannot
+     * answer in place of this endorser. The wording counts, because the last release has no code for this.
+     */
+    boolean isIncomplete() {
+        return INCOMPLETE.matcher(message).find();
     }
 
     /** Whether the chaincode has run to its end, with whichever result. */

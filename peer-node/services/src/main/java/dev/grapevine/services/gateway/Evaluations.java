@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
@@ -102,7 +103,7 @@ record Evaluations(
     private CompletableFuture<EvaluateResponse> askOthers(
             Proposed proposed, Set<String> targets, EndorserAnswer here, Executor inCall) {
         return directory.of(proposed.channel(), inCall).thenCompose(all -> {
-            List<VisiblePeer> others = choose(all, proposed, targets).stream()
+            List<VisiblePeer> others = inPlaceOf(here, choose(all, proposed, targets)).stream()
                     .filter(peer -> !own.is(peer))
                     .toList();
             if (others.isEmpty() || ProposalGate.refusal(proposed).isPresent()) {
@@ -115,6 +116,13 @@ record Evaluations(
                     ? askForPrivateData(others, own.organisation(), proposed, here, new ArrayList<>())
                     : ask(others, proposed, new ArrayList<>(List.of(here)));
         });
+    }
+
+    /** Only a Grapevine peer refuses a result that is incomplete there too. */
+    private static List<VisiblePeer> inPlaceOf(EndorserAnswer failure, List<VisiblePeer> peers) {
+        return peers.stream()
+                .filter(peer -> !failure.isIncomplete() || peer.member().isExtended())
+                .toList();
     }
 
     /** Own organisation first, then the others, in either the highest first. Transient data goes to nobody who is not named. */
@@ -168,7 +176,7 @@ record Evaluations(
         List<VisiblePeer> rest = new ArrayList<>(endorsers);
         BiFunction<VisiblePeer, EndorserAnswer, Optional<EndorserAnswer>> accept = (endorser, answer) -> {
             rest.remove(endorser);
-            if (answer.isFinal() || rest.isEmpty()) {
+            if (answer.isFinal() || answer.isIncomplete() || rest.isEmpty()) {
                 return Optional.of(answer);
             }
             failures.add(answer.withoutResponse());
@@ -182,9 +190,16 @@ record Evaluations(
                         ? CompletableFuture.completedFuture(found)
                         : calls.askInTurn(List.copyOf(rest), proposed, accept))
                 .thenApply(Optional::orElseThrow)
-                .thenCompose(answer -> answer.isFinal() && answer.lacksPrivateData()
-                        ? askForPrivateData(rest, answer.endorser().organisation(), proposed, answer, failures)
-                        : CompletableFuture.completedFuture(result(answer, failures)));
+                .thenCompose(answer -> {
+                    List<VisiblePeer> left = inPlaceOf(answer, rest);
+                    if (!answer.isFinal() && !left.isEmpty()) {
+                        failures.add(answer.withoutResponse());
+                        return ask(left, proposed, failures);
+                    }
+                    return answer.isFinal() && answer.lacksPrivateData()
+                            ? askForPrivateData(left, answer.endorser().organisation(), proposed, answer, failures)
+                            : CompletableFuture.completedFuture(result(answer, failures));
+                });
     }
 
     /**
@@ -200,10 +215,14 @@ record Evaluations(
         List<VisiblePeer> left = peers.stream()
                 .filter(peer -> peer.organisation().equals(organisation))
                 .toList();
-        return calls.askInTurn(
-                        left,
-                        proposed,
-                        (peer, answer) -> Optional.of(answer).filter(its -> its.isFinal() && !its.lacksPrivateData()))
+        // A peer that has the value may refuse a later query of the same call.
+        AtomicBoolean isIncomplete = new AtomicBoolean();
+        return calls.askInTurn(left, proposed, (peer, answer) -> {
+                    isIncomplete.compareAndSet(false, answer.isIncomplete());
+                    return Optional.of(answer)
+                            .filter(its -> its.isFinal() && !its.lacksPrivateData())
+                            .filter(its -> peer.member().isExtended() || !isIncomplete.get());
+                })
                 .thenApply(answer -> result(answer.orElse(first), failures));
     }
 

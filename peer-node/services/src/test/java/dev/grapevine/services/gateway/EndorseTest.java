@@ -155,6 +155,19 @@ class EndorseTest {
         assertThat(endorsers(endorse(proposal()))).containsExactly("one", "two");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacesAnEndorserThatRefusesAnIncompleteResultOnlyByAGrapevinePeer(boolean isNamed) throws Exception {
+        gateway.grapevineEndorser(ORG1, 30, () -> failure(500, "This peer serves no key history", ""));
+        gateway.endorser(ORG1, 20, () -> success("incomplete", "go"));
+        gateway.grapevineEndorser(ORG1, 10, () -> success("done", "one"));
+        gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        Envelope prepared = isNamed ? endorse(proposal(), "Org1MSP") : endorse(proposal());
+
+        assertThat(endorsers(prepared)).contains("one").doesNotContain("go");
+    }
+
     @Test
     void takesAnotherCombinationWhenAGroupHasNoMore() throws Exception {
         gateway.endorser(ORG1, 20, () -> success("done", "one"));

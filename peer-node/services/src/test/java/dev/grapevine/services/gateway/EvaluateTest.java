@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.services.TestProposal;
 import dev.grapevine.services.VisiblePeer;
@@ -214,6 +215,37 @@ class EvaluateTest {
 
         gateway.endorser(ORG1, 10, () -> success("the value", ""));
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("the value");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a result | private data matching public hash version is not available: the write set of transaction 4:0 has not arrived, so a query of collection kvstore/c could miss keys; try again, or ask another peer",
+                "''       | This peer serves no key history; ask another peer",
+                "''       | this peer's key history is incomplete from block 4 on, because it was disabled; try again later"
+            })
+    void asksNoGoPeerForAResultThatWasRefusedAsIncomplete(String payload, String refusal) throws Exception {
+        gateway.grapevineEndorser(ORG1, 30, () -> failure(500, refusal, payload));
+        gateway.endorser(ORG1, 20, () -> success("outdated", ""));
+
+        assertThat(refused(() -> evaluate(proposal("kvstore"))).details())
+                .singleElement()
+                .matches(detail -> detail.getMessage().endsWith(refusal));
+        assertThat(gateway.asked).hasSize(1);
+
+        gateway.grapevineEndorser(ORG1, 10, () -> success("complete", ""));
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("complete");
+    }
+
+    @Test
+    void asksNoGoPeerOnceASiblingThatHasTheValueHasRefusedALaterQuery() throws Exception {
+        gateway.grapevineEndorser(ORG1, 30, () -> failure(500, Simulator.NOT_AVAILABLE, "a result"));
+        gateway.grapevineEndorser(
+                ORG1, 20, () -> failure(500, Simulator.NOT_AVAILABLE + ": a query could miss keys", "a result"));
+        gateway.endorser(ORG1, 10, () -> success("outdated", ""));
+
+        assertThat(refused(() -> evaluate(proposal("kvstore"))).message()).contains(Simulator.NOT_AVAILABLE);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.discovery.MembershipListener;
+import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.node.NodeResources;
@@ -20,6 +21,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.ScriptedPeer;
+import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.endorser.EndorserService;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
@@ -160,6 +162,18 @@ final class TestGateway implements AutoCloseable {
         name.set(server.address());
         addPeer(server.address(), organisation, height, "kvstore");
         return server.address();
+    }
+
+    /** As {@link #endorser}, for a peer that announces Grapevine's extensions. */
+    void grapevineEndorser(MspId organisation, long height, Supplier<ProposalResponse> answer) throws IOException {
+        String address = endorser(organisation, height, answer);
+        VisiblePeer plain = ledger.peer.inChannel.removeLast();
+        ledger.peer.inChannel.add(new VisiblePeer(
+                new NetworkMember(plain.pkiId(), address, "", ByteString.EMPTY, 1),
+                organisation,
+                height,
+                plain.chaincodes(),
+                plain.signed()));
     }
 
     /** Adds a peer that nobody reaches. */
