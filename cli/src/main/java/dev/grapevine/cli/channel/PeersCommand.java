@@ -11,7 +11,6 @@ import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.admin.ListedPeer;
-import dev.grapevine.proto.admin.MemberWord;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import java.time.Duration;
@@ -168,7 +167,7 @@ public final class PeersCommand implements Runnable {
 
     /** Go peers and the peers of other organisations tell only what service discovery has. */
     private Listing discover(Connection connection, ObjectNode json) {
-        List<SeenPeer> peers = located(ask(connection), connection);
+        List<SeenPeer> peers = ask(connection);
         ArrayNode array = json.putArray("peers");
         peers.forEach(peer -> array.add(peer.json()));
         return new Listing(json, table(peers), "");
@@ -187,17 +186,6 @@ public final class PeersCommand implements Runnable {
                                 + " may ask for it. " + node.address() + " says: " + refusal))
                 .map(status -> peers.stream().map(peer -> peer.with(status)).toList())
                 .orElse(peers);
-    }
-
-    /** Service discovery leaves out the addresses that are for the peer's own organisation. */
-    private static List<SeenPeer> located(List<SeenPeer> peers, Connection connection) {
-        if (peers.stream().noneMatch(peer -> peer.endpoint().isEmpty())) {
-            return peers;
-        }
-        List<MemberWord> members = new AdminClient(connection).members();
-        return peers.stream()
-                .map(peer -> peer.endpoint().isEmpty() ? peer.at(members) : peer)
-                .toList();
     }
 
     /** PKI-IDs are cut to what tells them apart; JSON has them whole. No column for leaders if the node cannot know any leader. */

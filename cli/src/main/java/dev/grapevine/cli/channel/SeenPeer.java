@@ -11,7 +11,6 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
-import dev.grapevine.proto.admin.MemberWord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,16 +89,6 @@ record SeenPeer(
                         endpoint,
                         height,
                         Optional.of(pkiId.equals(Hex.of(status.getLeader()))))
-                : this;
-    }
-
-    /** The same peer at the address that the asked node has for it; unchanged if the node knows no address, or knows two of this name. */
-    SeenPeer at(List<MemberWord> members) {
-        List<MemberWord> same = members.stream()
-                .filter(member -> member.getMember().equals(name))
-                .toList();
-        return same.size() == 1
-                ? new SeenPeer(pkiId, name, organisation, same.get(0).getAddress(), height, leader)
                 : this;
     }
 

@@ -33,7 +33,6 @@ import io.grpc.ClientCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -132,21 +131,6 @@ public record AdminClient(Connection connection) {
     public UncommittedSets transientStore(TransientStoreUse.Builder use) {
         return connection.call(
                 () -> stub().useTransientStore(signed(AdminRequest.newBuilder().setTransientStoreUse(use))));
-    }
-
-    /** The members that the node knows, itself first; none if it is a plain Fabric peer, or the caller no administrator. */
-    public List<MemberWord> members() {
-        List<MemberWord> members = new ArrayList<>();
-        Optional<Boolean> unused = ifTold(
-                () -> {
-                    members(
-                            AdminRequest.newBuilder()
-                                    .setMemberUse(MemberUse.newBuilder().setList(true)),
-                            members::add);
-                    return true;
-                },
-                refusal -> {});
-        return members;
     }
 
     /** The answer to a question that plain Fabric peers do not know, and that not everybody may ask. */

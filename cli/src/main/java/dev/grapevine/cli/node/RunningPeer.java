@@ -202,6 +202,13 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own) {
 
     /** By service discovery, which Go peers have, too. Bootstrap peers answer clients; a channel may leave peers out. */
     private Finding found(String peer, String channel, DiscoveryClient discovery) {
+        if (configuration
+                .settings()
+                .discovery()
+                .get(MembershipKeys.EXTERNAL_ENDPOINT)
+                .isEmpty()) {
+            return note(channel, peer + " does not report whether it sees this peer, which has no external endpoint");
+        }
         try {
             return seenBy(
                     peer,

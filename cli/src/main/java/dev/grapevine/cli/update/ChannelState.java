@@ -2,6 +2,7 @@ package dev.grapevine.cli.update;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.LifecycleClient;
@@ -13,6 +14,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.release.AnyRelease;
 import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.admin.PeerQuery;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -63,10 +65,20 @@ final class ChannelState {
                         .values()
                         .forEach(peers ->
                                 peers.getPeersList().forEach(each -> state.add(each.getIdentity(), Source.PEER))));
+        state.attempt("the peers without an external endpoint", () -> state.addHiddenPeers(connection, channel));
         state.attempt(
                 "the chaincodes",
                 () -> state.chaincodes.putAll(new LifecycleClient(connection, channel).definitions()));
         return state;
+    }
+
+    /** Service discovery omits these peers. */
+    private void addHiddenPeers(Connection connection, String channel) {
+        new AdminClient(connection)
+                .peers(PeerQuery.newBuilder().setChannel(channel)).stream()
+                        .flatMap(list -> list.getPeersList().stream())
+                        .filter(peer -> !peer.getIdentity().isEmpty() && !peer.getBlocksOnly())
+                        .forEach(peer -> add(peer.getIdentity(), Source.PEER));
     }
 
     private void attempt(String subject, Runnable request) {

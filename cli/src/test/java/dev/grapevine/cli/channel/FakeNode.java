@@ -12,7 +12,6 @@ import dev.grapevine.proto.admin.ChallengeRequest;
 import dev.grapevine.proto.admin.ChallengeResponse;
 import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
-import dev.grapevine.proto.admin.MemberWord;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SharedValues;
@@ -240,19 +239,6 @@ final class FakeNode implements AutoCloseable {
                             .setAgreement(agreement)
                             .setLeader(PkiId.of(identity("peer1")).bytes())
                             .build());
-        }
-
-        @Override
-        public void useMembers(SignedAdminRequest signed, StreamObserver<MemberWord> client) {
-            if (refusingStatus) {
-                client.onError(Status.PERMISSION_DENIED.asException());
-                return;
-            }
-            client.onNext(MemberWord.newBuilder()
-                    .setMember(PkiId.of(identity("peer" + HIDDEN)).toString())
-                    .setAddress("10.0.0.3:7051")
-                    .build());
-            client.onCompleted();
         }
 
         @Override

@@ -27,19 +27,10 @@ class PeersCommandTest extends FakeNodeFixture {
     }
 
     @Test
-    void aPeerWithoutExternalEndpointHasAnAddressForItsAdministratorsAndANameForOthers() {
+    void aPeerThatAnEarlierReleaseListsWithoutAnEndpointHasAName() {
         node.hidden = true;
 
-        assertThat(run("peers", "-c", "lab").out()).contains("10.0.0.3:7051");
-        assertThat(run("peers", "-c", "lab", "--json")
-                        .json()
-                        .at("/peers/0/name")
-                        .asText())
-                .isNotEmpty();
-        node.refusingStatus = true;
-        assertThat(run("peers", "-c", "lab").out())
-                .doesNotContain("10.0.0.3:7051")
-                .containsPattern("Org1MSP +\\(\\w+\\) ");
+        assertThat(run("peers", "-c", "lab").out()).containsPattern("Org1MSP +\\(\\w+\\) ");
     }
 
     @Test

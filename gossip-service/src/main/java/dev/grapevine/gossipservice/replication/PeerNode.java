@@ -6,6 +6,7 @@ import dev.grapevine.channel.ChannelRouter;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.GossipConfig;
 import dev.grapevine.crypto.BlockVerification;
+import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.Member;
@@ -145,6 +146,10 @@ public final class PeerNode extends Member {
 
     public Departures departures() {
         return departures;
+    }
+
+    public Optional<ValidIdentity> identityOf(PkiId peer) {
+        return identities().get(peer, ports.member().scheduler().wallTime());
     }
 
     public MspId organisation() {

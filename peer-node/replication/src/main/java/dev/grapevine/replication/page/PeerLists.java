@@ -1,8 +1,10 @@
 package dev.grapevine.replication.page;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.base.time.Scheduler;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.gossipservice.replication.Departure;
 import dev.grapevine.gossipservice.replication.JoinedChannel;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Builds the lists of peers that {@code grapevine peers} and the status page render. On the loop only. */
@@ -136,7 +139,10 @@ public final class PeerLists {
     }
 
     private ListedPeer.Builder live(NetworkMember member) {
+        Optional<ValidIdentity> hidden =
+                member.hasExternalEndpoint() ? Optional.empty() : node.identityOf(member.pkiId());
         return row(member)
+                .setIdentity(hidden.map(ValidIdentity::serialized).orElse(ByteString.EMPTY))
                 .setName(node.names().of(member.pkiId()))
                 .setBlocksOnly(node.isBlocksOnly(member.pkiId()))
                 .setState(

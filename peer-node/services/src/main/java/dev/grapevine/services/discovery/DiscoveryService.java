@@ -35,6 +35,8 @@ import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQueryResult;
 import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
 import org.hyperledger.fabric.protos.discovery.Error;
+import org.hyperledger.fabric.protos.discovery.PeerMembershipResult;
+import org.hyperledger.fabric.protos.discovery.Peers;
 import org.hyperledger.fabric.protos.discovery.Query;
 import org.hyperledger.fabric.protos.discovery.QueryResult;
 import org.hyperledger.fabric.protos.discovery.Request;
@@ -207,7 +209,7 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
             return query.getQueryCase() == Query.QueryCase.LOCAL_PEERS
                     ? visible.computeIfAbsent("", none -> peers.all())
                             .thenApply(all -> counted(QueryResult.newBuilder()
-                                    .setMembers(VisiblePeer.byOrganisation(all))
+                                    .setMembers(listed(all, all))
                                     .build()))
                     : completedFuture(error("unknown or missing request type"));
         }
@@ -268,18 +270,28 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                 : planner(channel, visible, filter).map(EndorsementPlanner::endorsers);
         return members.isAccepted()
                 ? QueryResult.newBuilder()
-                        .setMembers(VisiblePeer.byOrganisation(members.value()))
+                        .setMembers(listed(members.value(), visible))
                         .build()
                 : error(members.rejection().detail());
     }
 
-    /** Clients dial endorsers themselves, so a peer without an external endpoint is of no use to them. */
-    private static Verdict<EndorsementPlanner> planner(
-            ServedChannel channel, List<VisiblePeer> visible, ChaincodeInterest interest) {
-        List<VisiblePeer> reachable = visible.stream()
+    /** As in Fabric, an organisation has its entry even if none of its peers is listed. */
+    private static PeerMembershipResult listed(List<VisiblePeer> selected, List<VisiblePeer> visible) {
+        PeerMembershipResult.Builder result = PeerMembershipResult.newBuilder();
+        visible.forEach(peer -> result.putPeersByOrg(peer.organisation().name(), Peers.getDefaultInstance()));
+        return result.mergeFrom(VisiblePeer.byOrganisation(reachable(selected))).build();
+    }
+
+    /** Clients dial peers themselves, so a peer without an external endpoint is in no answer. */
+    private static List<VisiblePeer> reachable(List<VisiblePeer> peers) {
+        return peers.stream()
                 .filter(peer -> peer.member().hasExternalEndpoint())
                 .toList();
-        return EndorsementPlanner.of(channel, reachable, interest);
+    }
+
+    private static Verdict<EndorsementPlanner> planner(
+            ServedChannel channel, List<VisiblePeer> visible, ChaincodeInterest interest) {
+        return EndorsementPlanner.of(channel, reachable(visible), interest);
     }
 
     private static String defect(ChaincodeQuery query) {

@@ -3,6 +3,7 @@ package dev.grapevine.services.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.discovery.NetworkMember;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
@@ -30,6 +32,7 @@ import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
 import org.hyperledger.fabric.protos.discovery.LocalPeerQuery;
 import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.discovery.PeerMembershipQuery;
+import org.hyperledger.fabric.protos.discovery.Peers;
 import org.hyperledger.fabric.protos.discovery.Query;
 import org.hyperledger.fabric.protos.discovery.QueryResult;
 import org.hyperledger.fabric.protos.discovery.Request;
@@ -159,7 +162,29 @@ class DiscoveryServiceTest {
         ledger.peer.inChannel.set(0, endorser(""));
         QueryResult hidden = ask("reader", TLS_HASH, filtered).get(0);
         assertThat(hidden.hasMembers()).isTrue();
-        assertThat(hidden.getMembers().getPeersByOrgMap()).isEmpty();
+        assertThat(hidden.getMembers().getPeersByOrgMap()).isEqualTo(Map.of("Org1MSP", Peers.getDefaultInstance()));
+    }
+
+    @Test
+    void aPeerWithoutAnExternalEndpointIsInNoListButItsOrganisationIs() {
+        for (List<VisiblePeer> peers : List.of(ledger.peer.all, ledger.peer.inChannel)) {
+            peers.clear();
+            peers.add(ScriptedPeer.visible("shown:7051", new MspId("MixedMSP"), 1));
+            peers.add(hidden("MixedMSP"));
+            peers.add(hidden("HiddenMSP"));
+        }
+
+        assertThat(ask("admin", TLS_HASH, LOCAL, IN_CHANNEL))
+                .hasSize(2)
+                .allSatisfy(result -> assertThat(
+                                Maps.transformValues(result.getMembers().getPeersByOrgMap(), Peers::getPeersCount))
+                        .isEqualTo(Map.of("MixedMSP", 1, "HiddenMSP", 0)));
+    }
+
+    private static VisiblePeer hidden(String organisation) {
+        NetworkMember member = new NetworkMember(
+                new PkiId(ByteString.copyFromUtf8(organisation)), "", "inside:7051", ByteString.EMPTY, 0);
+        return new VisiblePeer(member, new MspId(organisation), 1, List.of(), Peer.getDefaultInstance());
     }
 
     /** A member of the recorded channel as a peer with this external endpoint. */
