@@ -19,7 +19,7 @@ public final class PrivateDataKeys {
     public static final Key<Integer> TRANSIENTSTORE_MAX_SIZE = SECTION.size(
                     "peer.gossip.pvtData.transientstoreMaxSize", 512 << 20)
             .added(
-                    "Size of a channel's transient store, below 2 GiB. One sender may use half of what the others are not using, "
+                    "Room for other peers' pushes in a channel's transient store, below 2 GiB. One sender may use half of what the others are not using, "
                             + "and its further write sets are [refused](../operate/ledger-care.md#a-full-transient-store).");
 
     public static final Key<Duration> PUSH_ACK_TIMEOUT = SECTION.duration("peer.gossip.pvtData.pushAckTimeout", "3s")
@@ -45,15 +45,16 @@ public final class PrivateDataKeys {
                     "peer.gossip.pvtData.reconciliationEnabled", true)
             .goPeerDefault("false")
             .trait(Key.Trait.PROTECTION)
-            .different("If false (Fabric's default), missing data is pulled only for `pullRetryThreshold` and on "
-                    + "`ledger reconcile`.");
+            .different(
+                    "If false (Fabric's default), data whose loss is accepted is pulled only for `pullRetryThreshold` and on "
+                            + "`ledger reconcile`. Data that fails reads is always pulled.");
 
     public static final Key<Duration> PULL_RETRY_THRESHOLD = SECTION.duration(
                     "peer.gossip.pvtData.pullRetryThreshold", "60s")
             .defaultWithout(RECONCILIATION_ENABLED, Duration.ZERO)
             .trait(Key.Trait.MAY_BE_ZERO)
             .different("Commits never wait. `DeliverWithPrivateData` waits this long for missing data, and then "
-                    + "fails. Without reconciliation, missing data is pulled this long, and the default is 0 as in "
+                    + "fails. Without reconciliation, the default is 0 as in "
                     + "Fabric.");
 
     public static final Key<List<String>> ACCEPT_LOSS = SECTION.list("peer.gossip.pvtData.acceptLoss")

@@ -354,33 +354,33 @@ class PrivateDataOnPeersTest {
     @Test
     @Provokes("transient_store_full")
     @Order(4)
-    void aFullTransientStoreRefusesPrivateWritesUntilAnAdministratorMakesRoom() {
-        restart(endorser, Map.of(PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE.name(), 2048));
-        assertThat(endorseOnly().getStatus()).isEqualTo(200);
-
-        assertThat(endorseOnly().getMessage()).contains("the transient store is full");
-        eventually(() ->
-                assertRaised("transient_store_full", endorser.running.findings().join(), "from self"));
-        CommandRun listed = run(1, endorser, "ledger", "uncommitted");
-        assertThat(listed.out()).contains("from self: 1, with 1024 bytes", "\tvault/ours\t");
-        assertThat(run(1, endorser, "ledger", "uncommitted", "--drop").exitCode())
-                .isEqualTo(2);
-        assertThat(run(2, endorser, "ledger", "uncommitted", "--drop", "--older-than=0s")
+    void aFullTransientStoreRefusesPushesUntilAnAdministratorMakesRoom() {
+        restart(member, Map.of(PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE.name(), 2048));
+        eventually(() -> {
+            assertThat(endorseOnly().getStatus()).isEqualTo(200);
+            assertRaised("transient_store_full", member.running.findings().join(), "has used up its quota");
+        });
+        CommandRun listed = run(1, member, "ledger", "uncommitted");
+        assertThat(listed.out()).contains(": 1, with 1024 bytes", "\tvault/_implicit_org_Org1MSP\t");
+        assertThat(run(1, member, "ledger", "uncommitted", "--drop").exitCode()).isEqualTo(2);
+        assertThat(run(2, member, "ledger", "uncommitted", "--drop", "--older-than=0s")
                         .exitCode())
                 .isEqualTo(1);
 
-        assertThat(run(1, endorser, "ledger", "uncommitted", "--drop", "--older-than=0s")
+        assertThat(run(1, member, "ledger", "uncommitted", "--drop", "--older-than=0s")
                         .out())
                 .contains("dropped write sets of lab: 1");
         assertThat(endorseOnly().getStatus()).isEqualTo(200);
-        restart(endorser, Map.of());
+        eventually(
+                () -> assertThat(run(1, member, "ledger", "uncommitted").out()).contains(": 1, with 1024 bytes"));
+        restart(member, Map.of());
         disclosures.said.add(listed.out());
     }
 
     private static Response endorseOnly() {
         try (Connection connection = endorser.connect()) {
-            ChaincodeInput input =
-                    GatewayClient.Call.of("vault", List.of("hide", "ours")).input();
+            ChaincodeInput input = GatewayClient.Call.of("vault", List.of("hide", "_implicit_org_Org1MSP"))
+                    .input();
             ByteString secret = ByteString.copyFromUtf8("never submitted");
             SignedProposal proposal = new GatewayClient(connection, CHANNEL.name())
                     .propose(new GatewayClient.Call("vault", input, Map.of("key", secret, "value", secret)))

@@ -266,13 +266,13 @@ public enum Problem {
     PRIVATE_READS_REFUSED(
             ERROR,
             Effect.READY,
-            "In the last ten minutes, a query or a DeliverWithPrivateData stream has failed because the peer lacks private data.",
+            "Queries or DeliverWithPrivateData streams of a collection fail, because a write set has been missing for ten seconds, or a read has lacked other private data in the last ten minutes.",
             "Start a collection member's peer that has the data, and run 'grapevine ledger reconcile'. To let reads omit the data, run 'grapevine ledger missing --accept-loss', or list the collection in peer.gossip.pvtData.acceptLoss."),
     TRANSIENT_STORE_FULL(
             ERROR,
             Effect.READY,
-            "In the last ten minutes, the peer has refused to endorse or store a private write set, because uncommitted ones have used up the room.",
-            "'grapevine ledger uncommitted' lists the write sets, and with --drop it removes those that will not be submitted. Or raise peer.gossip.pvtData.transientstoreMaxSize and restart the peer."),
+            "In the last ten minutes, the peer has refused a private write set: its own because the disk is running short, or another peer's because of that peer's quota.",
+            "'grapevine ledger uncommitted' lists the write sets, and with --drop it removes those that will not be submitted. Or free disk space. For other peers' write sets, raise peer.gossip.pvtData.transientstoreMaxSize and restart the peer."),
     ERASURE_BLOCKED(
             WARNING,
             Effect.READY,

@@ -139,7 +139,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     }
 
     public PrivateRemedies remedies() {
-        return new PrivateRemedies(tables);
+        return new PrivateRemedies(tables, state);
     }
 
     public ChannelErasure erasure() {

@@ -30,13 +30,13 @@ final class DeliveryCheck {
         this.search = search;
         this.collections = new CollectionLookup(tables.chain, state);
         this.isWanted = search.forClient(implicitForAll)
-                .and(this::isEntitled)
+                .and(set -> isEntitled(tables, collections, set))
                 .and(set -> !AcceptedLoss.covers(tables.chain, set));
         this.block = block;
     }
 
     /** Other peers serve a write set only to today's members, and to those at its block. */
-    private boolean isEntitled(SetId set) {
+    static boolean isEntitled(PrivateTables tables, CollectionLookup collections, SetId set) {
         return Stream.concat(collections.today(set.collection()).stream(), collections.at(set).stream())
                 .anyMatch(tables::keeps);
     }

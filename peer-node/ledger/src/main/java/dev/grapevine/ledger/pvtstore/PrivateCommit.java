@@ -203,7 +203,7 @@ final class PrivateCommit {
             }
             if (set.isPresent()) {
                 changes.store(id, set.get(), collection.expiry(block.number()));
-            } else if (hashed.valid() && changes.note(id).isEmpty()) {
+            } else if (hashed.valid()) {
                 noteMissing(hashed, collection, expected);
             }
         }
@@ -247,11 +247,14 @@ final class PrivateCommit {
         return whole.without(key -> purges.isPurged(id, key) || later.contains(key));
     }
 
+    /** An earlier commit's note keeps its time. The listeners are told of it too, because the list shows no block beyond the state. */
     private void noteMissing(HashedSet hashed, Definition.Collection collection, ExpectedSet expected)
             throws RocksDBException {
         MissingSet set = hashed.missingIn(block.number(), collection, tables.now());
-        changes.noteMissing(
-                set.id(), new MissingNote(hashed.id(), set.since().getEpochSecond(), set.expiry(), expected));
+        if (changes.note(set.id()).isEmpty()) {
+            changes.noteMissing(
+                    set.id(), new MissingNote(hashed.id(), set.since().getEpochSecond(), set.expiry(), expected));
+        }
         if (!expected.keys().isEmpty()) {
             missing.add(set);
         }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,14 +22,16 @@ public final class PrivateRemedies {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateRemedies.class);
 
     private final PrivateTables tables;
+    private final Supplier<CurrentState> state;
 
-    PrivateRemedies(PrivateTables tables) {
+    PrivateRemedies(PrivateTables tables, Supplier<CurrentState> state) {
         this.tables = tables;
+        this.state = state;
     }
 
-    /** Returns the cause for each collection of which a read has failed in the last ten minutes, unless the cause is known to have ended. */
+    /** Returns the cause for each collection that lacks a write set which reads need, or of which a read has lately failed for another lack. */
     public SortedMap<Space, String> refusedReads() {
-        return tables.refusedReads.causes();
+        return tables.refusedReads.causesAndComing(state.get());
     }
 
     /** Describes the last write set for which the transient store had no room, if that was in the last ten minutes and nothing was dropped since. */
@@ -52,7 +55,9 @@ public final class PrivateRemedies {
                     Condition.IMPORTING,
                     Condition.SCANNING);
             SortedMap<Space, Long> sets = new TreeMap<>();
-            only.map(Set::of).orElseGet(() -> refusedReads().keySet()).forEach(collection -> sets.put(collection, 0L));
+            only.map(Set::of)
+                    .orElseGet(() -> tables.refusedReads.causes().keySet())
+                    .forEach(collection -> sets.put(collection, 0L));
             tables.counts.list().stream()
                     .filter(count -> count.outstanding() > 0
                             && only.map(count.collection()::equals).orElse(true))

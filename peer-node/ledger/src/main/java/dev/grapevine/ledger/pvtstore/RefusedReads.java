@@ -1,16 +1,23 @@
 package dev.grapevine.ledger.pvtstore;
 
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.MissingIndex;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.statedb.StateSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** The collections of which a read has lately failed for lack of private data, for the peer's findings. Safe from any thread. */
+/** The collections whose reads fail for lack of private data, for the peer's findings. Safe from any thread. */
 final class RefusedReads {
     /** A refusal is reported for this long, unless its cause ends earlier. */
     static final Duration REPORTED = Duration.ofMinutes(10);
@@ -76,5 +83,41 @@ final class RefusedReads {
             }
         });
         return causes;
+    }
+
+    /** As {@link #causes}, with the collections whose missing write sets will fail the next read. */
+    SortedMap<Space, String> causesAndComing(CurrentState now) {
+        SortedMap<Space, String> causes = causes();
+        // Until an import has ended, the list has every write set of the Go peer.
+        if (!tables.chain.conditions().has(Condition.IMPORTING)) {
+            for (MissingCount count : tables.counts.list()) {
+                Space collection = count.collection();
+                if (count.outstanding() > 0 && !tables.acceptsEveryLoss(collection)) {
+                    overdue(now, collection).ifPresent(set -> causes.putIfAbsent(collection, causeOf(set)));
+                }
+            }
+        }
+        return causes;
+    }
+
+    /** Returns the newest write set that a listener needs, and that is not about to arrive. A query needs no others. */
+    private Optional<SetId> overdue(CurrentState now, Space collection) {
+        long freshSince = tables.firstSecondOf(StoredPrivateValues.FRESH);
+        CollectionLookup collections = new CollectionLookup(tables.chain, now);
+        List<SetId> found = new ArrayList<>();
+        try (StateSnapshot snapshot = tables.state.snapshot()) {
+            long height = snapshot.height();
+            return snapshot.read((open, options) -> {
+                MissingIndex.walk(open, options, collection, (id, note) -> {
+                    if (id.block() < height
+                            && note.since() < freshSince
+                            && DeliveryCheck.isEntitled(tables, collections, id)) {
+                        found.add(id);
+                    }
+                    return found.isEmpty();
+                });
+                return found.stream().findFirst();
+            });
+        }
     }
 }

@@ -40,7 +40,7 @@ final class StoredPrivateValues implements PrivateValues {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** A private write set that has been missing for longer is not about to arrive. */
-    private static final Duration FRESH = Duration.ofSeconds(10);
+    static final Duration FRESH = Duration.ofSeconds(10);
 
     private final PrivateTables tables;
     private final StateSnapshot snapshot;

@@ -6,9 +6,11 @@ import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.base.Sha256;
+import dev.grapevine.base.Shares;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
+import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +45,14 @@ final class TransientStore {
     /** The sender of the sets that are imported from a Go peer. They have no quota, and take no room from other senders. */
     static final ByteString IMPORTED = ByteString.copyFromUtf8("the Go peer");
 
-    /** The sender to whose quota the sets of this peer's own endorsements are charged. */
+    /** The sender of this peer's own endorsements. Only the disk limits them, and they take no room from other senders. */
     static final ByteString SELF = ByteString.copyFromUtf8("this peer");
 
     /** The least that a set is charged, since each takes room in indexes too. */
     private static final int MIN_CHARGE = 1024;
+
+    /** With so many free bytes, the disk has room for any commit, flush and compaction. */
+    private static final long AMPLE = 2L << 30;
 
     /** So many notes are read or removed at once. */
     private static final int PAGE = 1000;
@@ -56,6 +62,7 @@ final class TransientStore {
     private final Map<ByteString, Long> bySender = new ConcurrentHashMap<>();
     private final AtomicLong all = new AtomicLong();
     private final long maxBytes;
+    private final LongSupplier freeBytes;
     private volatile @Nullable Refusal lastRefusal;
 
     private record Refusal(Instant time, String text) {}
@@ -84,7 +91,13 @@ final class TransientStore {
     }
 
     TransientStore(ChannelId channel, BlockStore chain, long maxBytes, Meters meters) {
+        this(channel, chain, maxBytes, () -> Footprint.freeBytes(chain.directory()), meters);
+    }
+
+    /** @param maxBytes for the pushes of other peers */
+    TransientStore(ChannelId channel, BlockStore chain, long maxBytes, LongSupplier freeBytes, Meters meters) {
         this.maxBytes = maxBytes;
+        this.freeBytes = freeBytes;
         this.chain = chain;
         this.bytes = PRIVDATA_TRANSIENT_BYTES.in(meters, channel.name());
     }
@@ -120,10 +133,11 @@ final class TransientStore {
         if (chain.get(Table.TRANSIENT, key).isPresent()) {
             return Verdict.accepted(false);
         }
-        if (!sender.equals(IMPORTED) && !hasRoom(note)) {
+        if (!hasRoom(note)) {
             return Verdict.rejected(
                     "transient-store-full",
-                    "the transient store is full, or this sender has used up its quota; the peer's administrator can make room with 'grapevine ledger uncommitted'");
+                    "the transient store is full, because " + shortage(sender)
+                            + "; the peer's administrator can make room with 'grapevine ledger uncommitted'");
         }
         chain.write((open, batch) -> {
             batch.put(open.of(Table.TRANSIENT), key, note.toBytes());
@@ -142,8 +156,16 @@ final class TransientStore {
     void recordRefusal(ByteString sender, Instant now) {
         lastRefusal = new Refusal(
                 now,
-                "a write set from %s, whose uncommitted write sets take %d bytes; all take %d"
-                        .formatted(name(sender), bySender.getOrDefault(sender, 0L), all.get()));
+                "a write set from %s, because %s. That sender's uncommitted write sets take %d bytes; all take %d"
+                        .formatted(name(sender), shortage(sender), bytesOf(sender), all.get()));
+    }
+
+    private static String shortage(ByteString sender) {
+        return sender.equals(SELF) ? "the disk is running short" : "the sender has used up its quota";
+    }
+
+    private long bytesOf(ByteString sender) {
+        return bySender.getOrDefault(sender, 0L);
     }
 
     Optional<String> refusalSince(Instant start) {
@@ -164,11 +186,17 @@ final class TransientStore {
         return sender.equals(IMPORTED) ? "imported" : Hex.of(sender);
     }
 
-    /** A sender may use half of what the others are not using, so there is always room for another. */
+    /**
+     * Another peer may use half of what the other peers are not using, so there is always room for one more. Our own endorsements leave as much of
+     * a short disk free as the store takes, which is room for blocks and for rewriting the store's files.
+     */
     private boolean hasRoom(Note note) {
-        long own = bySender.getOrDefault(note.sender(), 0L);
-        long others = all.get() - bySender.getOrDefault(IMPORTED, 0L) - own;
-        return own + note.charge() <= (maxBytes - others) / 2;
+        if (note.sender().equals(SELF)) {
+            return freeBytes.getAsLong() - note.charge() >= Math.min(AMPLE, all.get() + note.charge());
+        }
+        long own = bytesOf(note.sender());
+        long others = all.get() - bytesOf(IMPORTED) - bytesOf(SELF) - own;
+        return note.sender().equals(IMPORTED) || own + note.charge() <= Shares.limit(maxBytes, others);
     }
 
     /**
@@ -244,7 +272,7 @@ final class TransientStore {
         Iterable<List<byte[]>> pages = () -> Stream.iterate(
                         keysFrom(PrivateRows.notes()),
                         keys -> !keys.isEmpty(),
-                        keys -> keysFrom(PrivateRows.join(Iterables.getLast(keys), new byte[1])))
+                        keys -> keysFrom(PrivateRows.join(keys.getLast(), new byte[1])))
                 .iterator();
         return Iterables.concat(Iterables.transform(pages, this::entriesOf));
     }

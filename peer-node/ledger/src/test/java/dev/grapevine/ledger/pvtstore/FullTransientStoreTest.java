@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.settings.PrivateDataKeys;
 import dev.grapevine.base.settings.SettingValues;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
@@ -24,13 +25,17 @@ import dev.grapevine.proto.admin.UncommittedSets;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A full transient store refuses new write sets, and only an administrator drops older ones. */
 class FullTransientStoreTest {
@@ -52,29 +57,66 @@ class FullTransientStoreTest {
         channel.close();
     }
 
-    private Verdict<Kept> endorse(String transaction) {
-        PrivateWriteSet set = new PrivateWriteSet(
+    private PrivateWriteSet writeSet(String transaction) {
+        return new PrivateWriteSet(
                 ByteString.copyFromUtf8(transaction),
                 PrivateDataChannel.space("ours"),
                 SECRET.toByteString(),
                 channel.height(),
                 Optional.empty());
-        return PrivateDataChannel.await(done -> channel.data.keepEndorsed(set, done));
+    }
+
+    private Verdict<Kept> endorse(String transaction) {
+        return PrivateDataChannel.await(done -> channel.data.keepEndorsed(writeSet(transaction), done));
     }
 
     private void endorseAll(String... transactions) {
         assertThat(Stream.of(transactions).map(this::endorse).toList()).allMatch(Verdict::isAccepted);
     }
 
+    private Verdict<Kept> push(String transaction) {
+        return channel.push("greedy", transaction, "ours", SECRET.toByteString(), channel.height());
+    }
+
     @Test
-    void anEndorsedWriteSetOutlastsAFlood() {
+    void thePeersOwnEndorsementsHaveNoQuotaAndTakeNoRoomFromPushes() {
+        endorseAll(IntStream.range(0, 20).mapToObj(Integer::toString).toArray(String[]::new));
+
+        assertThat(Stream.of("a", "b", "c", "d").map(this::push)).allMatch(Verdict::isAccepted);
+        assertThat(remedies.refusedWrite()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10240, 5", "1000, 0", "3000000000, 20"})
+    void endorsementsLeaveHalfOfAShortDiskToTheBlocks(long disk, int accepted) {
+        List<Verdict<Boolean>> verdicts = new ArrayList<>();
+        TransientStore store = new TransientStore(
+                HandmadeChannel.NAME,
+                channel.chain,
+                0,
+                () -> disk
+                        - 1024 * verdicts.stream().filter(Verdict::isAccepted).count(),
+                channel.meters);
+
+        for (int count = 0; count < 20; count++) {
+            verdicts.add(store.add(writeSet("tx" + count), TransientStore.SELF, channel.now(), 1));
+        }
+
+        assertThat(verdicts).filteredOn(Verdict::isAccepted).hasSize(accepted);
+        assertThat(verdicts.subList(accepted, 20))
+                .allMatch(verdict -> verdict.rejection().detail().contains("the disk is running short"));
+    }
+
+    @Test
+    void aPushedWriteSetOutlastsAFlood() {
         Proposed deed = channel.propose(basic().writePrivate("ours", SECRET));
-        endorseAll(deed.id(), "a", "b", "c");
+        assertThat(Stream.of(deed.id(), "a", "b", "c").map(this::push)).allMatch(Verdict::isAccepted);
         channel.pass(Duration.ofMinutes(2));
         channel.passUntil(channel.height());
 
-        assertThat(endorse("d").rejection().detail()).contains("is full", "ledger uncommitted");
-        assertThat(remedies.refusedWrite().orElseThrow()).contains("from self", "4096 bytes");
+        assertThat(push("d").rejection().detail()).contains("is full", "ledger uncommitted");
+        assertThat(remedies.refusedWrite().orElseThrow()).contains("4096 bytes");
+        endorseAll("own");
 
         Height place = channel.commit(deed);
         assertThat(channel.read("ours", "k1")).isEqualTo("secret@" + place);
@@ -88,7 +130,9 @@ class FullTransientStoreTest {
         endorseAll("old");
         channel.pass(Duration.ofHours(2));
         endorseAll("b", "a");
-        assertThat(endorse("c").isAccepted()).isFalse();
+        ByteString large = PrivateDataChannel.set("k", "x".repeat(5000)).toByteString();
+        assertThat(channel.push("greedy", "large", "ours", large, 1).isAccepted())
+                .isFalse();
 
         UncommittedSets all = remedies.uncommitted(ALL, 3);
         assertThat(all.getCount()).isEqualTo(4);

@@ -96,6 +96,23 @@ class IncompleteQueryTest {
     }
 
     @Test
+    void isReportedBeforeAnyReadHasFailed() {
+        Height place = channel.writeWithout("ours", SECRET);
+        assertThat(channel.data.remedies().refusedReads())
+                .as("while a read would wait for it")
+                .isEmpty();
+
+        channel.pass(Duration.ofSeconds(12));
+        channel.writeWithout("ours", set("b", "1"));
+        assertThat(channel.data.remedies().refusedReads())
+                .containsOnlyKeys(space("ours"))
+                .containsValue("the write set of transaction " + place + " has not arrived");
+
+        channel.offer("ours", place, SECRET);
+        assertThat(channel.data.remedies().refusedReads()).isEmpty();
+    }
+
+    @Test
     void needsNoWriteSetWhoseKeysAreOverwrittenDeletedOrPurged() {
         channel.write("ours", set("same", "1", "removed", "1"));
         channel.writeWithout("ours", set("a", "1", "b", "1", "c", "1", "same", "1", "removed", ""));
@@ -217,6 +234,7 @@ class IncompleteQueryTest {
         channel.pass(Duration.ofSeconds(2));
         assertThat(range("ours")).isEmpty();
         assertThat(delivered(place)).isEmpty();
+        assertThat(channel.data.remedies().refusedReads()).containsOnlyKeys(space("short"));
         assertRefused("short", "has not arrived");
     }
 

@@ -77,6 +77,24 @@ class MissingSetsTest {
     }
 
     @Test
+    void aBlockThatIsCommittedAgainAnnouncesTheWriteSetsThatAreStillMissing() {
+        channel.write("ours", SECRET);
+        Height place = channel.writeWithout("ours", SECRET);
+        List<Height> announced = new ArrayList<>();
+        Runnable stop = channel.data.listen(new PrivateDataListener() {
+            @Override
+            public void missing(List<MissingSet> sets) {
+                sets.forEach(set -> announced.add(set.id().place()));
+            }
+        });
+
+        channel.rebuild(channel.blocks.size());
+        stop.run();
+
+        assertThat(announced).containsExactly(place);
+    }
+
+    @Test
     void onlyTheFirstStartAfterAnUpgradeReadsTheNotes() {
         channel.writeWithout("ours", SECRET);
         channel.writeWithout("ours", SECRET);

@@ -1,7 +1,6 @@
 package dev.grapevine.replication.privdata;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.base.settings.PrivateDataKeys;
 import dev.grapevine.base.settings.SettingValues;
 import dev.grapevine.base.time.Alarm;
 import dev.grapevine.comm.ReceivedMessage;
@@ -13,11 +12,13 @@ import dev.grapevine.gossipservice.privdata.ChannelMembers.Member;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -42,6 +43,7 @@ final class Fetcher {
     private final PrivateLedger ledger;
     private final ChannelMembers members;
     private final Wants wants = new Wants();
+    private final Reconciliation reconciliation;
     private final Sweep sweep;
     private final Requests requests;
     private final Entitlements entitlements;
@@ -59,7 +61,8 @@ final class Fetcher {
         this.ledger = ledger;
         this.members = members;
         this.alarm = new Alarm(context.scheduler());
-        this.sweep = new Sweep(context, config, ledger, wants, this::askSoon);
+        this.reconciliation = new Reconciliation(context.channel(), config, ledger);
+        this.sweep = new Sweep(context, config, ledger, reconciliation, wants, this::askSoon);
         this.requests = new Requests(context, config, ledger, members, wants, this::askSoon);
         this.entitlements = new Entitlements(context, this::askSoon);
     }
@@ -121,7 +124,7 @@ final class Fetcher {
     }
 
     void listChanged() {
-        if (config.get(PrivateDataKeys.RECONCILIATION_ENABLED) && !stopped) {
+        if (!stopped && reconciliation.coversAny()) {
             sweep.begin();
         }
     }
@@ -163,10 +166,11 @@ final class Fetcher {
     private void ask() {
         long now = context.scheduler().nanoTime();
         long height = ledger.height();
+        Predicate<Space> reconciled = reconciliation.collections();
         wants.all()
                 .removeIf(want -> want.set.isGoneAt(height)
                         || (!want.committed && Long.compareUnsigned(want.id().block(), height) < 0)
-                        || want.isGivenUp(now, config));
+                        || (!reconciled.test(want.id().collection()) && want.hasHadFirstAttempts(now, config)));
         if (!wants.all().isEmpty()) {
             PeerChoice choice = new PeerChoice(lookAtPeers(), members.self(), entitlements);
             List<Want> due = wants.all().stream()

@@ -21,6 +21,7 @@ final class Sweep {
     private final PrivateDataContext context;
     private final SettingValues config;
     private final PrivateLedger ledger;
+    private final Reconciliation reconciliation;
     private final Wants wants;
     private final Runnable onAdmitted;
     private final Alarm next;
@@ -33,10 +34,17 @@ final class Sweep {
     private final Backoff pauses;
     private int repeats;
 
-    Sweep(PrivateDataContext context, SettingValues config, PrivateLedger ledger, Wants wants, Runnable onAdmitted) {
+    Sweep(
+            PrivateDataContext context,
+            SettingValues config,
+            PrivateLedger ledger,
+            Reconciliation reconciliation,
+            Wants wants,
+            Runnable onAdmitted) {
         this.context = context;
         this.config = config;
         this.ledger = ledger;
+        this.reconciliation = reconciliation;
         this.wants = wants;
         this.onAdmitted = onAdmitted;
         this.next = new Alarm(context.scheduler());
@@ -62,9 +70,9 @@ final class Sweep {
     void goOn() {
         if (running) {
             feed();
-        } else if (config.get(PrivateDataKeys.RECONCILIATION_ENABLED) && wants.hasRoomForLost()) {
+        } else if (wants.hasRoomForLost() && reconciliation.coversAny()) {
             begin();
-        } else if (config.get(PrivateDataKeys.RECONCILIATION_ENABLED) && wants.hasOverflowed() && !next.isSet()) {
+        } else if (wants.hasOverflowed() && !next.isSet() && reconciliation.coversAny()) {
             repeats++;
             next.set(pauses.after(repeats), this::begin);
         }

@@ -84,10 +84,9 @@ final class Want {
         return ofNewBlock && rounds == 0;
     }
 
-    /** Without reconciliation, a set is pulled in its first rounds, because reads fail without it. A new block's set is also pulled up to the threshold. */
-    boolean isGivenUp(long now, SettingValues config) {
-        return !config.get(PrivateDataKeys.RECONCILIATION_ENABLED)
-                && isPastFirstRounds()
+    /** Even without {@link Reconciliation}, a set is pulled in its first rounds. A new block's set is also pulled up to the threshold. */
+    boolean hasHadFirstAttempts(long now, SettingValues config) {
+        return isPastFirstRounds()
                 && (!ofNewBlock
                         || now - begun
                                 >= config.get(PrivateDataKeys.PULL_RETRY_THRESHOLD)

@@ -166,8 +166,29 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    void withoutReconciliationAndWithoutAPullThresholdASetIsPulledBrieflyAndThenOnlyOnCommand() {
-        SettingValues once = SettingValues.DEFAULTS.with(PrivateDataKeys.RECONCILIATION_ENABLED, false);
+    void withoutReconciliationASetIsPulledForAsLongAsItFailsReads() {
+        Peer strict =
+                network.add(ORG1, "strict", SettingValues.DEFAULTS.with(PrivateDataKeys.RECONCILIATION_ENABLED, false));
+        Written set = order(member);
+        network.loses = (from, to) -> true;
+        commit();
+        pass(600_000);
+
+        network.loses = (from, to) -> false;
+        pass(120_000);
+
+        assertThat(strict.ledger.stored).containsKey(set.name());
+    }
+
+    private static SettingValues tolerantWithoutReconciliation() {
+        return SettingValues.DEFAULTS
+                .with(PrivateDataKeys.RECONCILIATION_ENABLED, false)
+                .with(PrivateDataKeys.ACCEPT_LOSS, List.of("*/*/*"));
+    }
+
+    @Test
+    void withoutReconciliationAndWithoutAPullThresholdAnAcceptedLossIsPulledBrieflyAndThenOnlyOnCommand() {
+        SettingValues once = tolerantWithoutReconciliation();
         Peer passive = network.add(ORG1, "passive", once.with(PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ZERO));
         Written set = order(member);
         network.loses = (from, to) -> true;
@@ -187,13 +208,11 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    void withoutReconciliationASetIsGivenUpAfterItsFirstMinute() {
+    void withoutReconciliationAnAcceptedLossIsGivenUpAfterItsFirstMinute() {
         Peer impatient = network.add(
                 ORG1,
                 "impatient",
-                SettingValues.DEFAULTS
-                        .with(PrivateDataKeys.RECONCILIATION_ENABLED, false)
-                        .with(PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ofSeconds(60)));
+                tolerantWithoutReconciliation().with(PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ofSeconds(60)));
         order();
         commit();
         pass(600_000);

@@ -16,7 +16,7 @@ import java.util.List;
  * @param retention blocks after which a pushed set goes that no transaction has claimed; up to twice as many pass until it does
  * @param logsPurgedKeys whether the log names a purged key itself, and not only its hash
  * @param pullRetryThreshold how long a Go peer holds a commit for a missing set
- * @param transientBytes the size limit of the transient store
+ * @param transientBytes the size limit of other peers' pushes in the transient store
  * @param acceptedLosses the collections whose reads omit a set that has been missing for that long, each as {@code CHANNEL/CHAINCODE/COLLECTION}
  */
 public record PrivateDataSettings(
@@ -58,6 +58,11 @@ public record PrivateDataSettings(
     }
 
     public boolean acceptsEveryLoss(ChannelId channel, Space collection) {
+        return covers(acceptedLosses, channel, collection);
+    }
+
+    /** Whether the entries of {@code peer.gossip.pvtData.acceptLoss} name a collection. */
+    public static boolean covers(List<String> acceptedLosses, ChannelId channel, Space collection) {
         return acceptedLosses.stream()
                 .map(entry -> Splitter.on('/').splitToList(entry))
                 .anyMatch(parts -> parts.size() == 3
