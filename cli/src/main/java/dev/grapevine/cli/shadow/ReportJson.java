@@ -30,6 +30,7 @@ final class ReportJson {
                 .put("takeover_seconds", tenths(report.takeoverSeconds()))
                 .put("adoption_seconds", report.hasDifferences() ? null : tenths(report.adoptionSeconds()));
         report.obstacles().forEach(json.putArray("obstacles")::add);
+        report.refusals().forEach(json.putArray("refusals")::add);
         ArrayNode channels = json.putArray("channels");
         report.channels().forEach(channel -> channels.add(of(channel)));
         ReportPage.NOT_COMPARED.forEach(json.putArray("not_compared")::add);

@@ -17,7 +17,7 @@ final class ReportPage {
     /** A result without differences says nothing about these. */
     static final List<String> NOT_COMPARED = List.of(
             "Endorsement was not compared, because the shadow runs no chaincode. That includes rich queries and key history.",
-            "Private data was compared by its hashes only, because the shadow never reads private values.",
+            "Private data was compared by its hashes only, because the shadow never reads private values. Only a shadow with --peer-dir sees which of them the Go peer lacks.",
             "The Go peer's state database was not read. Commit hashes cover each block's writes, and the state is compared only at the Go peer's snapshots.",
             "Gossip, the gateway, service discovery and the Go peer's configuration were not exercised. 'grapevine doctor' checks the configuration.");
 
@@ -56,6 +56,9 @@ final class ReportPage {
                 .count();
         return "This peer can switch to Grapevine"
                 + (report.seesAllChannels() ? "." : ", if it has only the channels that --channel names.")
+                + (report.refusals().isEmpty()
+                        ? ""
+                        : " Some reads will then fail, unless you accept incomplete results.")
                 + (unchecked == 0
                         ? ""
                         : " The state was not compared"
@@ -70,6 +73,7 @@ final class ReportPage {
         if (obstacles.size() > 1) {
             table(List.of("obstacle"), obstacles.stream().map(List::of));
         }
+        report.refusals().forEach(refusal -> page.paragraph("After the switch, " + refusal));
         long different = report.differentBlocks();
         long blocks = sum(channel -> channel.tally().getComparedBlocks());
         long trusted = sum(channel -> channel.tally().getTrustedList().stream()

@@ -17,6 +17,11 @@ record ChannelCheck(ChannelSurvey survey, Path directory) {
     private static final String SNAPSHOT = "Take a snapshot on the Go peer with 'peer snapshot submitrequest'";
 
     List<Finding> run() {
+        return run(List.of());
+    }
+
+    /** @param refusals the findings about reads that will fail */
+    List<Finding> run(List<Finding> refusals) {
         String channel = "channel " + survey.channel();
         if (survey.failure().isPresent()) {
             return List.of(Finding.wrong(
@@ -52,6 +57,7 @@ record ChannelCheck(ChannelSurvey survey, Path directory) {
                         "the copy of " + channel + " would stop early: " + damage,
                         "",
                         "The remaining blocks come from the network, and this check has not seen them.")));
+        findings.addAll(refusals);
         if (findings.stream().noneMatch(Finding::isWrong)) {
             findings.add(Finding.good(channel + " can be taken over at height " + survey.height()));
         }

@@ -10,7 +10,9 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.migration.shadow.Adoption;
 import dev.grapevine.migration.shadow.ShadowDirectory;
 import dev.grapevine.migration.takeover.ChannelSurvey;
+import dev.grapevine.migration.takeover.GoPeerChains;
 import dev.grapevine.migration.takeover.GoPeerSurvey;
+import dev.grapevine.migration.takeover.RefusalForecast;
 import dev.grapevine.migration.takeover.RenewedKeys;
 import dev.grapevine.migration.takeover.RenewedKeys.Renewed;
 import dev.grapevine.node.NodeOptions;
@@ -21,6 +23,7 @@ import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.UnnamedRelease;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -105,7 +109,7 @@ public final class TakeoverCheck {
     private List<Finding> checkLedgers(GoPeerSurvey peer, LongAdder saved) throws IOException {
         List<Finding> found = new ArrayList<>();
         for (ChannelSurvey survey : peer.channels(this::reportBlock, saved::add)) {
-            found.addAll(new ChannelCheck(survey, directory).run());
+            found.addAll(new ChannelCheck(survey, directory).run(checkRefusals(survey)));
             if (LedgerSettings.stateDatabase(configuration.settings()) == StateDatabase.COUCHDB
                     && survey.failure().isEmpty()) {
                 progress = "searching channel " + survey.channel() + " for renewed private keys";
@@ -118,6 +122,17 @@ public final class TakeoverCheck {
             }
         }
         return found;
+    }
+
+    private List<Finding> checkRefusals(ChannelSurvey survey) {
+        ChannelId channel = survey.channel();
+        Optional<MspId> organisation = Optional.of(configuration.node().localMspId());
+        return survey.failure().isPresent()
+                ? List.of()
+                : examine(
+                        "the missing private data of channel " + channel,
+                        () -> new RefusalCheck(channel, configuration.settings())
+                                .run(RefusalForecast.of(new GoPeerChains(directory), channel, organisation)));
     }
 
     private void reportBlock(ChannelId channel, long block) {

@@ -324,9 +324,11 @@ public final class Shadow implements AutoCloseable {
                 .setPeakMemoryBytes(Math.max(earlier.getPeakMemoryBytes(), peakMemoryBytes()))
                 .build();
         directory.save(state);
+        Optional<MspId> organisation =
+                Optional.of(earlier.getMspId()).filter(name -> !name.isEmpty()).map(MspId::new);
         List<ShadowReport.Channel> reports = new ArrayList<>();
         for (ShadowedChannel channel : channels.values()) {
-            reports.add(channel.report(source));
+            reports.add(channel.report(source, organisation));
         }
         return new ShadowReport(
                 Instant.now().truncatedTo(ChronoUnit.SECONDS),

@@ -40,6 +40,7 @@ public record ShadowReport(
      * @param problem why the shadow does not follow the channel at present
      * @param unsupported the channel's present features that Grapevine lacks; empty until the shadow has caught up
      * @param snapshotFailure why the newest snapshot that this run has met could not be compared
+     * @param refusals the reads that will fail unless the new peer accepts incomplete results, each with its remedy
      */
     public record Channel(
             ChannelId name,
@@ -53,7 +54,8 @@ public record ShadowReport(
             List<Explanation> invalid,
             Optional<String> problem,
             List<String> unsupported,
-            Optional<String> snapshotFailure) {
+            Optional<String> snapshotFailure,
+            List<String> refusals) {
 
         /** The first block that the shadow has validated or taken on trust itself. It is 1, or follows a snapshot. */
         public long firstDecided() {
@@ -108,6 +110,11 @@ public record ShadowReport(
         return channels.stream()
                 .flatMap(channel -> channel.obstacles().stream())
                 .toList();
+    }
+
+    /** Returns the reads that will fail in all channels. They are no obstacles, because the shadow does not know what the new peer accepts. */
+    public List<String> refusals() {
+        return channels.stream().flatMap(channel -> channel.refusals().stream()).toList();
     }
 
     /** Whether blocks or states differ, in which case no peer adopts the shadow. */

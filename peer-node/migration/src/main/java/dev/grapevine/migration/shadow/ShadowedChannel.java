@@ -17,6 +17,7 @@ import dev.grapevine.migration.replay.GoPeerBlocks;
 import dev.grapevine.migration.replay.ShadowLedger;
 import dev.grapevine.migration.takeover.GoPeerSurvey;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.shadow.Tally;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +47,7 @@ final class ShadowedChannel implements AutoCloseable {
     private final Opening opening;
     private final StateWatch stateWatch;
     private final boolean once;
+    private final RefusalWatch refusals;
 
     private @Nullable ShadowLedger ledger;
     private @Nullable String problem;
@@ -75,6 +77,7 @@ final class ShadowedChannel implements AutoCloseable {
         this.opening = opening;
         this.stateWatch = stateWatch;
         this.once = once;
+        this.refusals = new RefusalWatch(channel);
     }
 
     /** Begins the rounds. Until then, the channel only reports what earlier runs have found. */
@@ -251,7 +254,7 @@ final class ShadowedChannel implements AutoCloseable {
                 + (tally.getState().getDifferentKeys() > 0 ? ", the state differs" : "");
     }
 
-    ShadowReport.Channel report(ShadowSource goPeer) throws IOException {
+    ShadowReport.Channel report(ShadowSource goPeer, Optional<MspId> organisation) throws IOException {
         Optional<Chain> chain = chain();
         Tally tally = ledger == null ? Tally.getDefaultInstance() : ledger.tally();
         Contention contention = new Contention(0, 0, List.of());
@@ -286,7 +289,10 @@ final class ShadowedChannel implements AutoCloseable {
                 invalid,
                 problem(),
                 unsupported,
-                stateWatch.failure());
+                stateWatch.failure(),
+                ledger == null
+                        ? List.of()
+                        : refusals.find(goPeer, organisation, ledger.chain().first() > 0));
     }
 
     @Override

@@ -5,12 +5,15 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.base.files.DurableDirectories;
 import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.base.files.PrivateFiles;
+import dev.grapevine.ledger.definition.CollectionHistory;
+import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.PlainValue;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
@@ -20,8 +23,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -189,18 +194,51 @@ record GoPeerFolder(Path root) {
                     ByteString.copyFromUtf8(channel + "\0" + list),
                     scratch,
                     UnaryOperator.identity(),
-                    (key, bits) -> {
-                        boolean isBlockFirst = !list.equals("\5");
-                        Space collection = collection(isBlockFirst ? key.substring(reversedSize(key)) : key);
-                        long block = reversed(isBlockFirst ? key : afterCollection(key));
-                        // The bit set of the transactions has its length before its words.
-                        BitSet.valueOf(bits.substring(Long.BYTES)
-                                        .asReadOnlyByteBuffer()
-                                        .asLongBuffer())
-                                .stream()
-                                .forEach(index -> reader.accept(new SetId(new Height(block, index), collection)));
-                    });
+                    (key, bits) -> readMissingRow(key, !list.equals("\5"), bits, reader));
         }
+    }
+
+    /** As {@link #readMissingSets}, for the two lists for members. It needs no scratch space. */
+    void readMissingSetsOfMember(ChannelId channel, Consumer<SetId> reader) throws IOException {
+        for (String list : List.of("\4", "\10")) {
+            currentPrivateRows(channel + "\0" + list)
+                    .forEach((key, bits) -> readMissingRow(afterList(channel, key), true, bits, reader));
+        }
+    }
+
+    /** Reads the write sets of a collection that the Go peer was not entitled to. */
+    void readWithheldSets(ChannelId channel, Space collection, Consumer<SetId> reader) throws IOException {
+        currentPrivateRows(channel + "\0\5" + collection.namespace().toStringUtf8() + "\0"
+                        + collection.collection().toStringUtf8() + "\0")
+                .forEach((key, bits) -> readMissingRow(afterList(channel, key), false, bits, reader));
+    }
+
+    private static ByteString afterList(ChannelId channel, ByteString key) {
+        return key.substring(channel.bytes().size() + 2);
+    }
+
+    private static void readMissingRow(ByteString key, boolean isBlockFirst, ByteString bits, Consumer<SetId> reader) {
+        Space collection = collection(isBlockFirst ? key.substring(reversedSize(key)) : key);
+        long block = reversed(isBlockFirst ? key : afterCollection(key));
+        // The bit set of the transactions has its length before its words.
+        BitSet.valueOf(bits.substring(Long.BYTES).asReadOnlyByteBuffer().asLongBuffer()).stream()
+                .forEach(index -> reader.accept(new SetId(new Height(block, index), collection)));
+    }
+
+    /** Returns all definitions of each collection, the newest first. A key has the chaincode, a fixed word and the complement of the block number. */
+    Map<Space, List<Definition.Collection>> collectionHistory(ChannelId channel) throws IOException {
+        ByteString prefix = ByteString.copyFromUtf8(channel + "\0slscc\0");
+        Map<ByteString, ByteString> rows = new TreeMap<>(KeyOrder.BYTES);
+        rows.putAll(LevelDbFiles.current(root.resolve("ledgersData/configHistory"), prefix));
+        Map<Space, List<Definition.Collection>> history = new HashMap<>();
+        rows.forEach((key, collections) -> {
+            ByteString chaincode = key.substring(prefix.size(), key.size() - "~collection".length() - Long.BYTES);
+            CollectionHistory.all(collections, chaincode)
+                    .forEach((name, definition) -> history.computeIfAbsent(
+                                    new Space(chaincode, name), first -> new ArrayList<>())
+                            .add(definition));
+        });
+        return history;
     }
 
     /** Reads the complement of a number, which is written without its leading bytes of ones and after their count. */

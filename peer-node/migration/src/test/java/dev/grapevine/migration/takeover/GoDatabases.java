@@ -30,6 +30,10 @@ public final class GoDatabases {
         LevelDbLog.write(directory.resolve("ledgersData/pvtdataStore"), rows);
     }
 
+    public static void writeConfigHistory(Path directory, Map<ByteString, ByteString> rows) throws IOException {
+        LevelDbLog.write(directory.resolve("ledgersData/configHistory"), rows);
+    }
+
     public static List<PrivateWriteSet> uncommitted(Path directory, ChannelId channel) throws IOException {
         List<PrivateWriteSet> sets = new ArrayList<>();
         new GoPeerFolder(directory).readUncommittedSets(channel, sets::add, LogFile.DamageHandler.FAIL);
