@@ -16,6 +16,7 @@ import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
@@ -93,6 +94,7 @@ final class Broadcast {
     private final Duration patience;
     private final GatewayClock clock;
     private final IdleStreams idle;
+    private final NewStreams newStreams = new NewStreams();
 
     /** @param patience for one ordering node, connecting included */
     Broadcast(Connections connections, Duration patience) {
@@ -121,6 +123,10 @@ final class Broadcast {
     /** Whether an error, also one that a Go gateway reports, means {@link Result#CROWDED}. */
     static boolean isCrowded(String error) {
         return TOO_MANY_STREAMS.matcher(error).find();
+    }
+
+    static boolean isCrowded(Status status) {
+        return status.getCode() == Status.Code.RESOURCE_EXHAUSTED && isCrowded(Reasons.of(status));
     }
 
     /** Completes after a delay, in the current context and on a thread that may make a connection. */
@@ -162,6 +168,10 @@ final class Broadcast {
             if (client.isCancelled()) {
                 return CompletableFuture.failedFuture(GONE.asRuntimeException());
             }
+            Optional<Status> refusal = newStreams.refusal(orderer);
+            if (refusal.isPresent()) {
+                return CompletableFuture.failedFuture(refusal.get().asRuntimeException());
+            }
             NodeConnection.Use use;
             try {
                 use = connections
@@ -176,7 +186,7 @@ final class Broadcast {
 
         Outcome failed(Throwable failure) {
             Status status = Status.fromThrowable(failure);
-            if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED && isCrowded(Reasons.of(status))) {
+            if (isCrowded(status)) {
                 return new Outcome(Result.CROWDED, orderer.detail(GatewayErrors.describe(failure)), false);
             }
             boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
@@ -193,14 +203,22 @@ final class Broadcast {
         private CompletableFuture<BroadcastResponse> exchange(NodeConnection.Use use) {
             long sentAt = clock.nanoTime();
             ManagedChannel connection = use.channel();
-            BroadcastStream stream = idle.take(connection).orElseGet(() -> BroadcastStream.over(use));
+            Optional<BroadcastStream> reused = idle.take(connection);
+            BroadcastStream stream = reused.orElseGet(() -> BroadcastStream.over(use));
             CompletableFuture<BroadcastResponse> answer = stream.send(transaction);
+            if (reused.isEmpty()) {
+                newStreams.opened(orderer);
+            }
             Context.CancellationListener whenGone = gone -> answer.completeExceptionally(GONE.asRuntimeException());
             client.addListener(whenGone, Runnable::run);
             return clock.orTimeout(answer, Duration.ofNanos(deadline - clock.nanoTime()))
                     .handle((response, failure) -> {
                         client.removeListener(whenGone);
-                        use.end(failure == null ? Status.OK : Status.fromThrowable(failure));
+                        Status end = failure == null ? Status.OK : Status.fromThrowable(failure);
+                        use.end(end);
+                        if (reused.isEmpty()) {
+                            newStreams.settled(orderer, end);
+                        }
                         if (failure != null) {
                             if (stream.wasConnected()) {
                                 unanswered = true;
