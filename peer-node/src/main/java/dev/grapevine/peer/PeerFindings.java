@@ -203,8 +203,8 @@ final class PeerFindings {
         privateData
                 .erasure()
                 .remainingCopy()
-                .ifPresent(cause -> findings.add(
-                        Problem.ERASURE_BLOCKED.in(channel, "has not erased its purged data, because " + cause)));
+                .ifPresent(cause -> findings.add(Problem.ERASURE_BLOCKED.in(
+                        channel, "has not erased its purged or expired data, because " + cause)));
         data.refusedReads()
                 .forEach((collection, cause) -> findings.add(Problem.PRIVATE_READS_REFUSED.in(
                         channel,

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
         name = "erase",
         description = {
             "Remove purged and expired private data from a running peer's files now, and name the backups that still hold purged data.",
-            "This deletes a replaced Go peer's ledgers, and the ledgers that a restore or a repair has set aside, if they may hold purged data and nothing else is only there.",
-            "Only for administrators of the peer's organisation. The exit code is 1 if purged data may remain outside the backups."
+            "This deletes a replaced Go peer's ledgers, and the ledgers that a restore or a repair has set aside, if they may hold such data and nothing else is only there.",
+            "Only for administrators of the peer's organisation. The exit code is 1 if such data may remain outside the backups."
         },
         mixinStandardHelpOptions = true)
 final class EraseCommand implements Callable<Integer> {
@@ -37,9 +37,15 @@ final class EraseCommand implements Callable<Integer> {
             description = "The only channel to erase; by default all channels.")
     private @Nullable String only;
 
+    @Option(
+            names = "--accept-loss",
+            description =
+                    "Also delete old ledgers that have the only copy of other data. Run the command without this option first, to see what would be lost.")
+    private boolean acceptsLoss;
+
     @Override
     public Integer call() {
-        EraseRequest.Builder request = EraseRequest.newBuilder();
+        EraseRequest.Builder request = EraseRequest.newBuilder().setAcceptLoss(acceptsLoss);
         if (only != null) {
             request.setChannel(only);
         }

@@ -8,12 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.primitives.Longs;
 import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
@@ -83,32 +86,34 @@ class ErasureOnPeersTest {
     }
 
     @Test
-    void aReplacedLedgerWithNewerBlocksStays() throws IOException {
+    void aReplacedLedgerWithOtherBlocksStaysUntilItsLossIsAccepted() throws IOException {
+        output(invoke("purge", MARK));
+        Path aside = Files.createDirectories(peer.storage().resolve("before-restore~1/ledgers/lab"));
+        ChannelId lab = new ChannelId("lab");
+        try (BlockStore other = BlockStore.open(lab, LedgerFile.DATABASE.in(aside))) {
+            other.write(HandmadeChannel.genesisOf(lab));
+            other.sync();
+        }
+        // The database still has the block in its WAL.
+        Files.delete(LedgerFile.DATABASE.in(aside).resolve("CURRENT"));
+
+        CommandRun blocked = peer.ledger("erase");
+        assertThat(blocked.exitCode()).isOne();
+        assertThat(blocked.out()).contains(aside + ", but deleting that would lose blocks up to 0 that differ");
+        assertThat(aside).exists();
+
+        output(peer.ledger("erase", "--accept-loss"));
+        assertThat(aside).doesNotExist();
+    }
+
+    @Test
+    void aReplacedLedgerOfWhichNoBlockCanBeReadIsDeleted() throws IOException {
         output(invoke("purge", MARK));
         Path aside = Files.createDirectories(peer.storage().resolve("before-restore~1/ledgers/lab"));
         Files.write(LedgerFile.HEIGHT.in(aside), Longs.toByteArray(peer.height() + 1));
 
-        assertThat(peer.ledger("erase").out()).contains(aside + " has " + (peer.height() + 1) + " blocks");
-        assertThat(aside).exists();
-
-        output(invoke("hide", "the next block"));
         output(peer.ledger("erase"));
-        assertThat(aside).doesNotExist();
-    }
 
-    /** The file with the height is behind after a power cut, so it does not show that the database has no newer blocks. */
-    @Test
-    void anUnreadableReplacedLedgerWaitsForTheOperator() throws IOException {
-        output(invoke("purge", MARK));
-        Path aside = Files.createDirectories(peer.storage().resolve("before-restore~1/ledgers/lab"));
-        Files.write(LedgerFile.HEIGHT.in(aside), Longs.toByteArray(1));
-
-        peer.running.close();
-        peer.start();
-
-        eventually(() -> assertThat(info()).contains(aside + " may have more blocks"));
-        assertThat(aside).exists();
-        output(peer.ledger("erase"));
         assertThat(aside).doesNotExist();
     }
 

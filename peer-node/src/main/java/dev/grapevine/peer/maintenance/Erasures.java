@@ -8,6 +8,8 @@ import dev.grapevine.ledger.backup.UnfinishedBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.OldCopies;
+import dev.grapevine.ledger.privatedata.OldCopies.Order;
+import dev.grapevine.ledger.privatedata.OldCopies.Remaining;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
 import dev.grapevine.migration.takeover.GoPeerErasure;
 import dev.grapevine.peer.config.LedgerSettings;
@@ -38,16 +40,23 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
     /** Returns the files beside a channel's ledger that its erasures must reach. */
     public static OldCopies oldCopies(LoadedOptions options, ChannelId channel, ServedChannels channels) {
         Path data = options.nodeOptions().storage();
-        UnfinishedBackup backup =
-                new UnfinishedBackup(data, new BackupDirectory(LedgerSettings.backups(data, options.settings())));
-        Function<ChannelId, Optional<RocksLedger>> open =
-                name -> channels.find(name).map(ServedChannel::ledger);
-        GoPeerErasure goPeer = new GoPeerErasure(data, channel, open);
+        return oldCopies(
+                data,
+                new BackupDirectory(LedgerSettings.backups(data, options.settings())),
+                channel,
+                name -> channels.find(name).map(ServedChannel::ledger));
+    }
+
+    static OldCopies oldCopies(
+            Path data, BackupDirectory backups, ChannelId channel, Function<ChannelId, Optional<RocksLedger>> open) {
         return purges -> {
-            Optional<String> setAside =
-                    new SetAsideLedgers(data, channel).erase(open.apply(channel), purges.isRequested());
-            Optional<String> running = purges.isRepeated() ? Optional.empty() : backup.erase();
-            return goPeer.erase(purges).or(() -> setAside).or(() -> running);
+            Remaining remaining = new SetAsideLedgers(data, channel)
+                    .erase(open.apply(channel), purges)
+                    .and(new GoPeerErasure(data, channel, open).erase(purges));
+            Optional<String> running =
+                    purges.isRepeated() ? Optional.empty() : new UnfinishedBackup(data, backups).erase();
+            return running.map(obstacle -> remaining.and(Remaining.because(obstacle, true)))
+                    .orElse(remaining);
         };
     }
 
@@ -60,10 +69,11 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
                 : Stream.concat(ledgers.joined().stream(), ledgers.left().stream())
                         .sorted()
                         .toList();
+        Order order = request.getAcceptLoss() ? Order.LOSS_ACCEPTED : Order.REQUESTED;
         for (ChannelId channel : wanted) {
             Optional<ServedChannel> open = channels.find(channel);
             ErasureStatus status = open.isPresent()
-                    ? erase(open.get().ledger(), progress)
+                    ? erase(open.get().ledger(), order, progress)
                     : ErasureStatus.newBuilder()
                             .setObstacle(
                                     "its ledger is not open, as in a channel that is left or paused; resume or join the channel")
@@ -76,9 +86,9 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
         return result.build();
     }
 
-    private static ErasureStatus erase(RocksLedger ledger, Progress progress) throws IOException {
+    private static ErasureStatus erase(RocksLedger ledger, Order order, Progress progress) throws IOException {
         CompletableFuture<ErasureStatus> erasure =
-                ledger.privateData().orElseThrow().erasure().request();
+                ledger.privateData().orElseThrow().erasure().request(order);
         while (true) {
             progress.report("erasing in channel " + ledger.channel());
             ledger.requireOpen();

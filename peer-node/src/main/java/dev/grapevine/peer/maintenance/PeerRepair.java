@@ -11,6 +11,7 @@ import dev.grapevine.ledger.pvtstore.PrivateSalvage;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
+import dev.grapevine.ledger.repair.SetAsideLedgers;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.peer.config.LoadedOptions;
@@ -60,12 +61,11 @@ record PeerRepair(
                                     .isEmpty())) {
                 awaitTheRest(open.get(), ledger, TimeUnit.SECONDS.toNanos(request.getWaitSeconds()), progress);
                 ledger.setPrivateState(PeerVerification.audit(open.get(), new Pace(0, progress)));
+                if (Repairs.lacksNothing(ledger)) {
+                    new SetAsideLedgers(options.nodeOptions().storage(), channel).deleteRepaired(open.get());
+                }
             }
-            // The files of an earlier repair may have the history that a snapshot lacks.
-            boolean isCounted = ledger.getRebuilt()
-                    || open.filter(intact -> intact.audit().state().chain().historyStart() == 0)
-                            .isPresent();
-            return Repairs.finish(ledgers, channel, ledger, isCounted);
+            return Repairs.report(ledgers, channel, ledger);
         });
     }
 

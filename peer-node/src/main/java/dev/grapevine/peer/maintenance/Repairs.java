@@ -50,7 +50,7 @@ public final class Repairs {
         LedgerDirectory ledgers = stopped.ledgers();
         return each(options, ledgers, request, channel -> {
             RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), progress);
-            return finish(ledgers, channel, describe(channel, outcome), outcome.rebuilt());
+            return finish(ledgers, channel, describe(channel, outcome));
         });
     }
 
@@ -155,23 +155,25 @@ public final class Repairs {
                 && !new AuditText(ledger.getPrivateState()).hasFailed();
     }
 
-    /**
-     * Deletes the damaged files if the audit has shown that nothing is lacking. Otherwise they stay, since an expert may get more out of them.
-     *
-     * @param isCounted whether this repair has counted what is missing; the check of an intact, closed ledger does not
-     */
-    static RepairedLedger finish(
-            LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger, boolean isCounted)
+    /** Whether the audit has shown that nothing is lacking. Otherwise the damaged files stay, since an expert may get more out of them. */
+    static boolean lacksNothing(RepairedLedgerOrBuilder ledger) {
+        return isWhole(ledger) && new AuditText(ledger.getPrivateState()).isComplete();
+    }
+
+    /** Deletes the files that a repair of a stopped peer has just copied whole. It knows nothing about those of earlier repairs, which need their own proof. */
+    static RepairedLedger finish(LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger)
             throws IOException {
         Replacement replacement = Replacement.of(ledgers.database(channel));
-        // This repair has compared the new ledger only with the last one. An earlier one may have had more blocks.
-        boolean mayHoldMore = ledger.getRebuilt()
-                && ledger.getFirstBlock() > 0
-                && replacement.replaced().size() > 1;
-        if (isCounted && !mayHoldMore && isWhole(ledger) && new AuditText(ledger.getPrivateState()).isComplete()) {
+        if (ledger.getRebuilt() && replacement.replaced().size() == 1 && lacksNothing(ledger)) {
             replacement.deleteReplaced();
         }
-        replacement
+        return report(ledgers, channel, ledger);
+    }
+
+    /** Adds the damaged databases that stay, and logs the result. */
+    static RepairedLedger report(LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger)
+            throws IOException {
+        Replacement.of(ledgers.database(channel))
                 .replaced()
                 .forEach(kept -> ledger.addKept(kept.toAbsolutePath().toString()));
         log.info(

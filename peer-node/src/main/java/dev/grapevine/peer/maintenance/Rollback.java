@@ -120,7 +120,7 @@ public final class Rollback {
         outcome.deviation()
                 .ifPresent(how -> LOG.warn("A repair has changed the results: channel={} reason={}", channel, how));
         new AuditText(outcome.privateData().audit()).logFaults(LOG, channel);
-        Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome), outcome.rebuilt());
+        Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome));
         return outcome;
     }
 

@@ -276,8 +276,8 @@ public enum Problem {
     ERASURE_BLOCKED(
             WARNING,
             Effect.READY,
-            "Purged private data is still in old files of the data directory, which the peer cannot delete by itself.",
-            "Remove the reported obstacle, or delete those files. Then run 'grapevine ledger erase'."),
+            "Purged or expired private data may still be in old files of the data directory, which the peer does not delete by itself.",
+            "Remove the reported obstacle, and run 'grapevine ledger erase'. If only those files have some other data, save what you need, and add --accept-loss."),
     PRIVATE_DATA_UNFORWARDED(
             ERROR,
             Effect.READY,

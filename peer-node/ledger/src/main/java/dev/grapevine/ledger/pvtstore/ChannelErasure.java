@@ -1,17 +1,14 @@
 package dev.grapevine.ledger.pvtstore;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.base.Printable;
-import dev.grapevine.base.Sha256;
 import dev.grapevine.ledger.privatedata.OldCopies;
+import dev.grapevine.ledger.privatedata.OldCopies.Order;
+import dev.grapevine.ledger.privatedata.OldCopies.Remaining;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
-import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.admin.ErasureStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -25,7 +22,7 @@ public final class ChannelErasure {
     private final Erasure files;
     private final Executor upkeep;
     private volatile Optional<String> obstacleInDatabase = Optional.empty();
-    private volatile Optional<String> remainingCopy = Optional.empty();
+    private volatile Remaining remaining = Remaining.NOTHING;
 
     /** @param upkeep the one thread that erases */
     ChannelErasure(PrivateTables tables, Erasure files, Executor upkeep) {
@@ -44,47 +41,50 @@ public final class ChannelErasure {
                 .map(heights -> ErasureStatus.newBuilder()
                         .setPurgedHeight(heights.purged())
                         .setErasedHeight(heights.erased())
-                        .setObstacle(obstacleInDatabase.or(() -> remainingCopy).orElse(""))
+                        .setObstacle(obstacleInDatabase.or(this::remainingCopy).orElse(""))
                         .build());
     }
 
-    /** Says why the last erasure has left an old copy of purged data. */
+    /** Says why the last erasure has left an old copy of purged or expired data. */
     public Optional<String> remainingCopy() {
-        return remainingCopy;
+        return Optional.of(String.join("; also, ", remaining.obstacles())).filter(text -> !text.isEmpty());
     }
 
-    private boolean isPurged(Space collection, ByteString key, long fromBlock) {
-        return tables.chain.use(
-                open -> !PrivateBatch.purgedSince(open, collection, Set.of(Sha256.of(key)), Height.ofBlock(fromBlock))
-                        .isEmpty());
+    Remaining remaining() {
+        return remaining;
     }
 
     /** Erases now, also the expired data that is not due yet. The future never completes if the ledger is closed before the erasure begins. */
     public CompletableFuture<ErasureStatus> request() {
+        return request(Order.REQUESTED);
+    }
+
+    /** As {@link #request()}, with an order that may accept a loss. */
+    public CompletableFuture<ErasureStatus> request(Order order) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    run(true);
+                    run(order);
                     return status().orElseThrow();
                 },
                 upkeep);
     }
 
     /** Carries out an erasure that is due or was interrupted. */
-    void run(boolean isRequested) {
+    void run(Order order) {
         tables.write(changes -> PurgeHeights.forgetIfOutdated(
                 changes.open, changes.batch, tables.state.savepoint().height()));
         // The heights are read first, so that the rewriting covers every purge that they count.
         PurgeHeights before = heights().orElseGet(this::recoverHeights);
         tables.write(changes -> PurgeHeights.read(changes.open.db()).ifPresent(tables::publish));
         long height = tables.state.savepoint().height();
-        boolean isOrdered = files.orderWhatIsDue(isRequested);
+        boolean isOrdered = files.orderWhatIsDue(order != Order.SCHEDULED);
         obstacleInDatabase = isOrdered ? files.rewrite() : Optional.empty();
         if (obstacleInDatabase.isPresent()) {
             LOG.info(
                     "Erasure of private data is repeated in an hour: channel={} reason={}",
                     tables.channel,
                     obstacleInDatabase.get());
-        } else if (eraseCopies(before, isRequested) && (isOrdered || !before.isErased())) {
+        } else if (eraseCopies(before, order) && (isOrdered || !before.isErased())) {
             tables.erasures.increment();
             LOG.info("Erasure of private data completed: channel={} height={}", tables.channel, height);
         }
@@ -101,21 +101,17 @@ public final class ChannelErasure {
     }
 
     /** It also looks after a completed erasure, because a restore may have set an older ledger aside. */
-    private boolean eraseCopies(PurgeHeights before, boolean isRequested) {
-        if (before.purged() == 0) {
-            return true;
-        }
-        Optional<String> obstacle;
+    private boolean eraseCopies(PurgeHeights before, Order order) {
         try {
-            obstacle = tables.settings
-                    .oldCopies()
-                    .erase(new OldCopies.Purges(before.purged(), this::isPurged, isRequested, before.isErased()));
+            remaining =
+                    tables.settings.oldCopies().erase(new OldCopies.Purges(before.purged(), order, before.isErased()));
         } catch (IOException | UncheckedIOException e) {
-            obstacle = Optional.of("old files cannot be read or deleted: " + Printable.reason(e));
+            remaining = Remaining.because(
+                    "old files cannot be read or deleted: " + Printable.reason(e), before.purged() > 0);
         }
-        remainingCopy = obstacle;
-        if (obstacle.isEmpty() != before.isErased()) {
-            long erased = obstacle.isEmpty() ? before.purged() : 0;
+        boolean isErased = !remaining.hasPurged();
+        if (before.purged() > 0 && isErased != before.isErased()) {
+            long erased = isErased ? before.purged() : 0;
             Runnable sync = tables.chain.laterSync();
             tables.write(changes -> {
                 long purged =
@@ -124,6 +120,6 @@ public final class ChannelErasure {
             });
             sync.run();
         }
-        return obstacle.isEmpty();
+        return isErased;
     }
 }

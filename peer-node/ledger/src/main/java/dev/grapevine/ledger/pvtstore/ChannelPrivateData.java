@@ -62,6 +62,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     private final PrivateIntake intake;
     private final PushWriter writer;
     private final Executor readers;
+    private final CopyProof copyProof;
     final PrivateUpkeep upkeep;
 
     /**
@@ -81,7 +82,18 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         this.intake = new PrivateIntake(tables, state, height, scan);
         this.writer = new PushWriter(tables.channel.name(), tables.chain::laterSync);
         tables.deferred.tryFinish();
-        this.upkeep = new PrivateUpkeep(tables, scan, clock);
+        this.copyProof =
+                new CopyProof(tables, task -> new CopySurvey(tables, state.get(), intake, this::importPush, task));
+        this.upkeep = new PrivateUpkeep(tables, scan, clock, copyProof);
+    }
+
+    private boolean importPush(PrivateWriteSet set) {
+        CompletableFuture<Boolean> isKept = new CompletableFuture<>();
+        keepImported(
+                List.of(set),
+                (verdicts, failure) ->
+                        isKept.complete(verdicts != null && verdicts.getFirst().isAccepted()));
+        return isKept.join();
     }
 
     @Override
@@ -144,6 +156,10 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
 
     public ChannelErasure erasure() {
         return upkeep.purges;
+    }
+
+    public CopyProof copyProof() {
+        return copyProof;
     }
 
     public ImportRecord importRecord() {

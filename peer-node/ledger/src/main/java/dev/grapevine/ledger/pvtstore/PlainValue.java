@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
+import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -10,6 +11,8 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import java.util.List;
 import java.util.Set;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 
 /** A private key with a value that it has had at some time, as a Go peer's or a damaged ledger's files show it. */
 public record PlainValue(Space collection, ByteString key, ByteString value) {
@@ -18,6 +21,13 @@ public record PlainValue(Space collection, ByteString key, ByteString value) {
         return PrivateSet.read(set).orElse(PrivateSet.EMPTY).writes().stream()
                 .map(write -> new PlainValue(collection, write.key(), write.value()))
                 .toList();
+    }
+
+    /** Serialises the write of this value as an endorser does. That is a whole write set, and several in a row are one too. */
+    ByteString asWrite() {
+        ByteString write = Fields.serialise(KVWrite.KEY_FIELD_NUMBER, key)
+                .concat(Fields.serialise(KVWrite.VALUE_FIELD_NUMBER, value));
+        return Fields.serialise(KVRWSet.WRITES_FIELD_NUMBER, write);
     }
 
     /** Stores the value if the state has its hash and lacks the value. Returns whether it did. */

@@ -210,8 +210,8 @@ final class PrivateIntake {
         tables.write(changes -> tables.pushed.remove(changes.open, changes.batch, transaction));
     }
 
-    /** Hashes and parses outside the lock, so that no commit waits for a large set; only a purge in between makes that count for nothing. */
-    private Receipt applyLate(CurrentState now, SetId id, List<ByteString> payloads) {
+    /** Hashes and parses outside the lock, so that no commit waits for a large set; only a purge in between makes that count for nothing. From any thread. */
+    Receipt applyLate(CurrentState now, SetId id, List<ByteString> payloads) {
         while (true) {
             // In this order, since the scan may note the set between the two reads.
             boolean scanned = scan.hasPassed(id.block());

@@ -3,7 +3,6 @@ package dev.grapevine.ledger.pvtstore;
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
-import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
@@ -30,8 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 
 /**
  * Brings the private data of a damaged ledger into a new one. The new ledger first validates its blocks without any, and so lists what it
@@ -42,9 +39,6 @@ public final class PrivateSalvage {
     public static final int MAX_LISTED = 1000;
 
     private static final byte[] ALL = new byte[0];
-
-    /** A row at a block this far ahead is no write set, but other bytes that a search has mistaken for one. */
-    private static final long IMPLAUSIBLE_BLOCK = 1L << 30;
 
     private final PrivateTables tables;
     private final SalvagedRows rows;
@@ -175,9 +169,9 @@ public final class PrivateSalvage {
                 if (PrivateRows.isValue(row)
                         && Sha256.of(PrivateRows.keyOf(row)).equals(keyHash)
                         && Sha256.of(PrivateRows.valueOf(row)).equals(valueHash)) {
-                    ByteString write = Fields.serialise(KVWrite.KEY_FIELD_NUMBER, PrivateRows.keyOf(row))
-                            .concat(Fields.serialise(KVWrite.VALUE_FIELD_NUMBER, PrivateRows.valueOf(row)));
-                    writes.put(PrivateRows.keyOf(row), Fields.serialise(KVRWSet.WRITES_FIELD_NUMBER, write));
+                    PlainValue value =
+                            new PlainValue(id.collection(), PrivateRows.keyOf(row), PrivateRows.valueOf(row));
+                    writes.put(value.key(), value.asWrite());
                 }
             }
         });
@@ -187,8 +181,7 @@ public final class PrivateSalvage {
     /** These wait for their blocks as after a rollback, and are compared with the hashes then. */
     private void keepSetsOfLaterBlocks(CurrentState now) {
         rows.each(Table.PRIVATE_SETS, ALL, (key, bytes) -> {
-            long block = key.length > PrivateRows.PLACE_BYTES ? Keys.number(key) : -1;
-            Optional<PrivateSet> set = block >= now.height() && block < IMPLAUSIBLE_BLOCK
+            Optional<PrivateSet> set = PrivateRows.isSet(key) && Keys.number(key) >= now.height()
                     ? PrivateSet.read(ByteString.copyFrom(bytes))
                     : Optional.empty();
             if (set.isPresent()

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import dev.grapevine.base.time.Backoff;
 import dev.grapevine.base.time.Pool;
 import dev.grapevine.base.time.Scheduler;
+import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +17,10 @@ import org.slf4j.LoggerFactory;
 final class PrivateUpkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateUpkeep.class);
     private static final Duration PERIOD = Duration.ofHours(1);
-    /** An old copy of purged data often has to wait only until the ledgers are open or have caught up. */
+    /** An old copy of purged data often has to wait only until other channels are open or have caught up. */
     private static final Backoff RETRY = Backoff.doubling(Duration.ofSeconds(1), PERIOD);
+
+    private static final Duration LOOK = Duration.ofSeconds(1);
 
     /** Steps of a scan after which the listeners hear of its findings. */
     private static final int STEPS = 1000;
@@ -27,13 +30,16 @@ final class PrivateUpkeep implements AutoCloseable {
     private final Erasure erasure;
     private final ThreadPoolExecutor thread;
     private final Scheduler clock;
+    private final CopyProof proof;
     final ChannelErasure purges;
     private final Scheduler.Timer timer;
     private final AtomicBoolean scanQueued = new AtomicBoolean();
     private volatile boolean closed;
     private int retries;
+    private boolean isWatching;
 
-    PrivateUpkeep(PrivateTables tables, MissingScan scan, Scheduler clock) {
+    PrivateUpkeep(PrivateTables tables, MissingScan scan, Scheduler clock, CopyProof proof) {
+        this.proof = proof;
         this.tables = tables;
         this.scan = scan;
         this.erasure = new Erasure(tables);
@@ -56,12 +62,35 @@ final class PrivateUpkeep implements AutoCloseable {
     }
 
     private void erase() {
-        purges.run(false);
-        retries = purges.remainingCopy().isPresent() ? retries + 1 : 0;
+        purges.run(OldCopies.Order.SCHEDULED);
+        if (purges.remaining().awaitsLedger()) {
+            watchLedger();
+            return;
+        }
+        retries = purges.remaining().hasPurged() ? retries + 1 : 0;
         Duration pause = RETRY.after(retries);
         if (retries > 0 && pause.compareTo(PERIOD) < 0) {
-            clock.execute(() -> clock.schedule(pause, () -> execute(this::erase)));
+            later(pause, this::erase);
         }
+    }
+
+    /** Reads may fail until the private data of an old copy is imported, so that must follow as soon as the ledger has caught up. */
+    private void watchLedger() {
+        if (!isWatching) {
+            isWatching = true;
+            later(LOOK, () -> {
+                isWatching = false;
+                if (proof.doubt().isPresent()) {
+                    watchLedger();
+                } else {
+                    erase();
+                }
+            });
+        }
+    }
+
+    private void later(Duration pause, Runnable task) {
+        clock.execute(() -> clock.schedule(pause, () -> execute(task)));
     }
 
     private void scanSoon() {

@@ -39,7 +39,7 @@ import org.hyperledger.fabric.protos.common.Block;
 final class Salvage implements RowSink {
     static final byte[] CONFIGURATION = StateKeys.entry(Space.CHANNEL, Space.CONFIGURATION_KEY);
 
-    private static final Set<Table> PRIVATE = EnumSet.of(Table.PRIVATE_SETS, Table.PRIVATE_KEYS, Table.TRANSIENT);
+    static final Set<Table> PRIVATE = EnumSet.of(Table.PRIVATE_SETS, Table.PRIVATE_KEYS, Table.TRANSIENT);
     private static final Set<Table> PUBLIC =
             EnumSet.of(Table.NOTES, Table.HASHES, Table.VERDICTS, Table.GO_RESULTS, Table.STATE);
 
@@ -216,7 +216,7 @@ final class Salvage implements RowSink {
         }
     }
 
-    private static Optional<Block> parse(ByteString stored) {
+    static Optional<Block> parse(ByteString stored) {
         try {
             CodedInputStream input = CompressedBytes.expand(stored).newCodedInput();
             input.enableAliasing(true);

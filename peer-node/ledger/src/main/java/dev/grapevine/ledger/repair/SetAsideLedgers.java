@@ -2,12 +2,15 @@ package dev.grapevine.ledger.repair;
 
 import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.base.files.PrivateFiles;
-import dev.grapevine.ledger.audit.AuditText;
-import dev.grapevine.ledger.backup.ClosedHeight;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.privatedata.OldCopies.Order;
+import dev.grapevine.ledger.privatedata.OldCopies.Purges;
+import dev.grapevine.ledger.privatedata.OldCopies.Remaining;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.CopyProof;
+import dev.grapevine.ledger.pvtstore.CopyProof.Removed;
+import dev.grapevine.ledger.pvtstore.OldCopy;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Replacement;
@@ -18,87 +21,112 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The other databases of a channel in a peer's directory. They may be damaged, so they are not searched: each may hold any purged value.
+ * The other databases of a channel in a peer's directory.
  *
  * @param data the peer's directory
  */
 public record SetAsideLedgers(Path data, ChannelId channel) {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideLedgers.class);
 
-    /** Says why a ledger may lack something that an earlier copy of it has; empty if it is whole. */
-    public static Optional<String> doubt(Optional<RocksLedger> open) {
-        if (open.isEmpty()) {
-            return Optional.of("is not open");
+    /** Imports the private data of the databases that restores and repairs have replaced, and deletes those with purged or expired data. */
+    public Remaining erase(Optional<RocksLedger> open, Purges purges) throws IOException {
+        boolean hasPurges = purges.height() > 0;
+        Optional<CopyProof> proof = open.flatMap(RocksLedger::privateData).map(ChannelPrivateData::copyProof);
+        Remaining remaining = Remaining.NOTHING;
+        for (Path directory : replaced()) {
+            Optional<String> doubt = proof.map(CopyProof::doubt).orElse(Optional.of("is not open"));
+            remaining = remaining.and(
+                    doubt.isPresent()
+                            ? Remaining.waiting(
+                                    directory + " cannot be checked while the channel " + doubt.get(),
+                                    hasPurges,
+                                    purges)
+                            : erase(directory, proof.orElseThrow(), purges));
         }
-        return Stream.of(
-                        Condition.DAMAGED,
-                        Condition.UNWRITABLE,
-                        Condition.FORKED,
-                        Condition.VALIDATING,
-                        Condition.VALIDATION_STOPPED,
-                        Condition.ROLLED_BACK,
-                        Condition.RESTORED,
-                        Condition.IMPORTING,
-                        Condition.LACKS_ARCHIVE,
-                        Condition.SCANNING)
-                .filter(open.get().conditions()::has)
-                .map(Condition::phrase)
-                .findFirst();
+        Optional<String> other = hasPurges ? inUseOrOperators() : Optional.empty();
+        return other.isPresent() ? remaining.and(Remaining.because(other.get(), true)) : remaining;
     }
 
-    /** Deletes the databases that restores and repairs have replaced, once the open ledger lacks nothing. Returns why one remains. */
-    public Optional<String> erase(Optional<RocksLedger> open, boolean isRequested) throws IOException {
-        List<Path> replaced = replaced();
-        Optional<String> lack =
-                replaced.isEmpty() ? Optional.empty() : doubt(open).or(() -> lack(open.orElseThrow()));
-        if (lack.isPresent()) {
-            return Optional.of(
-                    replaced.get(0) + " may have the only copy of other data while the channel " + lack.get());
-        }
+    private Remaining erase(Path directory, CopyProof proof, Purges purges) throws IOException {
         Replacement.DELETING.lock();
         try {
-            return delete(replaced, open, isRequested);
+            if (!FileLookup.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+                // A repair has deleted it meanwhile.
+                return Remaining.NOTHING;
+            }
+            Removed removed = Removed.NOTHING;
+            for (OldCopy copy : databasesIn(directory)) {
+                removed = removed.or(proof.search(copy, purges));
+            }
+            Optional<String> loss =
+                    removed == Removed.NOTHING ? Optional.empty() : delete(directory, proof, purges.order());
+            return loss.isPresent()
+                    ? Remaining.because(CopyProof.obstacle(directory, removed, loss.get()), removed.isPurged())
+                    : Remaining.NOTHING;
         } finally {
             Replacement.DELETING.unlock();
         }
     }
 
-    private Optional<String> delete(List<Path> replaced, Optional<RocksLedger> open, boolean isRequested)
-            throws IOException {
-        for (Path directory : replaced) {
-            if (!FileLookup.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-                // The repair has deleted it during the audit.
-                continue;
+    /** Deletes those of the databases that repairs have replaced of which the open ledger lacks nothing. */
+    public void deleteRepaired(RocksLedger open) throws IOException {
+        CopyProof proof = open.privateData().orElseThrow().copyProof();
+        Replacement.DELETING.lock();
+        try {
+            for (Path directory : repaired()) {
+                if (proof.doubt().isEmpty()) {
+                    delete(directory, proof, Order.REQUESTED)
+                            .ifPresent(loss -> LOG.warn(
+                                    "Keeping a replaced ledger: channel={} directory={} onlyCopyOf={}",
+                                    channel,
+                                    directory,
+                                    loss));
+                }
             }
-            // A repair sets only the database aside, and a restore the directory around it.
-            Path inner = LedgerFile.DATABASE.in(directory);
-            ClosedHeight height = ClosedHeight.of(directory, FileLookup.exists(inner) ? inner : directory);
-            if (height.atLeast() > open.orElseThrow().chain().height()) {
-                return Optional.of(
-                        directory + " has " + height.atLeast() + " blocks, which is more than the channel has now");
-            }
-            if (!height.isCertain() && !isRequested) {
-                return Optional.of(directory
-                        + " may have more blocks than the channel; 'grapevine ledger erase' deletes it anyway");
-            }
-            PrivateFiles.deleteTree(directory);
-            ChannelFolders.sync(directory.toAbsolutePath().resolveSibling(""));
-            LOG.info(
-                    "Deleted a replaced ledger, because it may hold purged data: channel={} directory={}",
-                    channel,
-                    directory);
+        } finally {
+            Replacement.DELETING.unlock();
         }
-        return inUseOrOperators();
+    }
+
+    /** Returns the loss for which the directory stays. */
+    private Optional<String> delete(Path directory, CopyProof proof, Order order) throws IOException {
+        List<String> losses = new ArrayList<>();
+        for (OldCopy copy : databasesIn(directory)) {
+            proof.loss(copy, order).ifPresent(losses::add);
+        }
+        if (!losses.isEmpty() && order != Order.LOSS_ACCEPTED) {
+            return Optional.of(String.join(" and ", losses));
+        }
+        PrivateFiles.deleteTree(directory);
+        ChannelFolders.sync(directory.toAbsolutePath().resolveSibling(""));
+        LOG.info("Deleted a replaced ledger: channel={} directory={} acceptedLosses={}", channel, directory, losses);
+        return Optional.empty();
+    }
+
+    /** A repair sets only the database aside. A restore takes the directory around it, with the databases of earlier repairs. */
+    private static List<OldCopy> databasesIn(Path directory) throws IOException {
+        List<OldCopy> databases = new ArrayList<>();
+        for (Path parent : List.of(directory, LedgerFile.REPAIRED.in(directory))) {
+            if (FileLookup.isDirectory(directory) && FileLookup.exists(LedgerFile.DATABASE.in(parent))) {
+                databases.add(new ReplacedDatabase(parent, LedgerFile.DATABASE.in(parent)));
+            }
+        }
+        if (FileLookup.isDirectory(directory)) {
+            new Replacement(directory).replaced().forEach(old -> databases.add(new ReplacedDatabase(old, old)));
+        }
+        return databases.isEmpty() ? List.of(new ReplacedDatabase(directory, directory)) : databases;
+    }
+
+    private List<Path> repaired() throws IOException {
+        return Replacement.of(LedgerFile.DATABASE.in(data, channel)).replaced();
     }
 
     private List<Path> replaced() throws IOException {
-        List<Path> replaced = new ArrayList<>(
-                Replacement.of(LedgerFile.DATABASE.in(data, channel)).replaced());
+        List<Path> replaced = new ArrayList<>(repaired());
         for (Path aside : InPlaceRestore.allAside(data)) {
             // On a volume of their own, the ledgers are set aside there, without the level "ledgers".
             boolean isAmongLedgers = !data.resolve(aside.getFileName()).equals(aside);
@@ -108,16 +136,6 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
             }
         }
         return replaced;
-    }
-
-    private static Optional<String> lack(RocksLedger ledger) {
-        ChannelPrivateData privateData = ledger.privateData().orElseThrow();
-        if (ledger.audit().state().chain().historyStart() > 0) {
-            return Optional.of("lacks the history before its snapshot");
-        }
-        boolean isWhole = privateData.missingCounts().stream().allMatch(count -> count.sets() == 0)
-                && new AuditText(privateData.audit(bytes -> ledger.requireOpen())).isComplete();
-        return isWhole ? Optional.empty() : Optional.of("lacks private data");
     }
 
     /** The peer deletes neither the links from which it writes a snapshot, nor what an operator has copied or moved. */

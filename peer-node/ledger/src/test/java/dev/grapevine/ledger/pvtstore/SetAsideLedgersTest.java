@@ -3,12 +3,14 @@ package dev.grapevine.ledger.pvtstore;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
 import dev.grapevine.ledger.rocks.Replacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -33,7 +35,7 @@ class SetAsideLedgersTest {
             Files.createFile(replaced.resolve("other-" + number));
         }
 
-        Optional<String> obstacle = ledger.open(open -> {
+        List<String> obstacle = ledger.open(open -> {
             try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
                 CompletableFuture<Void> begun = new CompletableFuture<>();
                 Future<Path> repair = thread.submit(() -> {
@@ -42,7 +44,9 @@ class SetAsideLedgersTest {
                     return replaced;
                 });
                 begun.join();
-                Optional<String> erasure = new SetAsideLedgers(ledger.data(), NAME).erase(Optional.of(open), false);
+                List<String> erasure = new SetAsideLedgers(ledger.data(), NAME)
+                        .erase(Optional.of(open), new OldCopies.Purges(1, OldCopies.Order.SCHEDULED, false))
+                        .obstacles();
                 assertThat(repair).succeedsWithin(Duration.ofMinutes(1));
                 return erasure;
             }

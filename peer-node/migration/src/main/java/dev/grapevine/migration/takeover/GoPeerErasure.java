@@ -2,27 +2,30 @@ package dev.grapevine.migration.takeover;
 
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.OldCopies;
-import dev.grapevine.ledger.pvtstore.PlainValue;
-import dev.grapevine.ledger.repair.SetAsideLedgers;
-import dev.grapevine.ledger.rocks.ChannelMarks;
-import dev.grapevine.ledger.rocks.LedgerFile;
-import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.CopyProof;
+import dev.grapevine.ledger.pvtstore.CopyProof.Removed;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes a replaced Go peer's ledgers if they hold a key that one channel has purged. All channels share the Go peer's databases, so each of
- * them must be taken over completely before that. One object serves the erasures of one channel.
+ * Deletes a replaced Go peer's ledgers if they hold data that one channel has purged, or that has expired. All channels share the Go peer's
+ * databases, so each of them needs its {@link CopyProof}.
  */
-public final class GoPeerErasure {
+public final class GoPeerErasure implements OldCopies {
     private static final Logger LOG = LoggerFactory.getLogger(GoPeerErasure.class);
 
     /** No channel may search the files while another deletes them. */
@@ -30,104 +33,108 @@ public final class GoPeerErasure {
 
     private final GoPeerFolder goPeer;
     private final ChannelId channel;
+    private final GoPeerCopy copy;
     private final Function<ChannelId, Optional<RocksLedger>> open;
-
-    /** The result of the last search, which holds until the next purge. */
-    private Purged found = Purged.NOTHING;
-
-    private long searchedHeight = -1;
-
-    /** The files hold no purged key, or one that was purged before or after the takeover. */
-    private enum Purged {
-        NOTHING,
-        /** LevelDB keeps deleted rows. A takeover alone must not end the way back, so these wait for an administrator. */
-        BY_THE_GO_PEER,
-        SINCE_THE_TAKEOVER
-    }
 
     /** @param open finds a channel's open ledger */
     public GoPeerErasure(Path data, ChannelId channel, Function<ChannelId, Optional<RocksLedger>> open) {
         this.goPeer = new GoPeerFolder(data);
         this.channel = channel;
+        this.copy = new GoPeerCopy(goPeer, channel);
         this.open = open;
     }
 
-    /** Returns why the files still hold purged data; empty if they do not. */
-    public Optional<String> erase(OldCopies.Purges purges) throws IOException {
+    @Override
+    public Remaining erase(Purges purges) throws IOException {
         FILES.lock();
         try {
             goPeer.finishDeletion();
             if (!goPeer.has(channel)
                     && LevelDbFiles.withEntries(goPeer.transientStore()).isEmpty()) {
-                return Optional.empty();
+                return Remaining.NOTHING;
             }
-            search(purges);
-            return found == Purged.NOTHING ? Optional.empty() : delete(purges.isRequested());
+            ChannelPrivateData data = privateData(channel).orElse(null);
+            Optional<String> doubt =
+                    data == null ? Optional.of("is not open") : data.copyProof().doubt();
+            if (data == null || doubt.isPresent()) {
+                return Remaining.waiting(
+                        waitsFor(channel, doubt.orElseThrow()), purges.height() > 0 && !purges.isRepeated(), purges);
+            }
+            Removed removed = needsSearch(data, purges) ? data.copyProof().search(copy, purges) : Removed.NOTHING;
+            return removed == Removed.NOTHING ? Remaining.NOTHING : delete(removed, purges);
         } finally {
             FILES.unlock();
         }
     }
 
-    private void search(OldCopies.Purges purges) throws IOException {
-        long height = purges.height();
-        if (height == searchedHeight || found == Purged.SINCE_THE_TAKEOVER) {
-            return;
-        }
-        long goHeight = goPeer.has(channel) ? goPeer.height(channel) : 0;
-        Consumer<PlainValue> check = value -> {
-            if (found != Purged.SINCE_THE_TAKEOVER && purges.keys().has(value.collection(), value.key(), 0)) {
-                found = purges.keys().has(value.collection(), value.key(), goHeight)
-                        ? Purged.SINCE_THE_TAKEOVER
-                        : Purged.BY_THE_GO_PEER;
-            }
-        };
-        // An unreadable part may hold anything.
-        DamageHandler damage = cause -> found = Purged.SINCE_THE_TAKEOVER;
-        goPeer.readCommittedSets(
-                channel, (id, set) -> PlainValue.in(id.collection(), set).forEach(check), damage);
-        goPeer.readUncommittedSets(
-                channel, set -> PlainValue.in(set.collection(), set.writes()).forEach(check), damage);
-        goPeer.readPrivateState(channel, check, damage);
-        searchedHeight = height;
+    private Optional<ChannelPrivateData> privateData(ChannelId name) {
+        return open.apply(name).flatMap(RocksLedger::privateData);
     }
 
-    private Optional<String> delete(boolean isRequested) throws IOException {
-        if (found == Purged.BY_THE_GO_PEER && !isRequested) {
-            return Optional.of(
-                    "the replaced Go peer has left data in its files that it has purged itself; 'grapevine ledger erase' deletes"
-                            + " its ledgers, and a return to it then needs a new join");
+    private String waitsFor(ChannelId name, String doubt) {
+        return copy + " cannot be checked while channel " + name + " " + doubt;
+    }
+
+    /** A channel that was unjoined and joined again has no {@link PrivateDataTakeover}, so the search imports its private data. */
+    private static boolean needsSearch(ChannelPrivateData data, Purges purges) {
+        return purges.height() > 0
+                || purges.isRequested()
+                || data.copyProof().hasExpiries()
+                || (!data.importRecord().isComplete()
+                        && data.missingCounts().stream().anyMatch(count -> count.sets() > 0));
+    }
+
+    private Remaining delete(Removed removed, Purges purges) throws IOException {
+        // LevelDB keeps deleted rows. Neither a takeover alone nor an expiry must end the way back.
+        if (removed != Removed.PURGED_SINCE && !purges.isRequested()) {
+            return Remaining.because(
+                    copy + " may hold " + removed.text() + "; 'grapevine ledger erase' deletes its ledgers, and a"
+                            + " return to it then needs a new join",
+                    removed.isPurged());
         }
-        for (ChannelId other : goPeer.channels()) {
-            Optional<String> doubt = doubt(other);
+        SortedSet<ChannelId> channels = new TreeSet<>(goPeer.channels());
+        channels.add(channel);
+        for (ChannelId other : channels) {
+            Optional<String> doubt =
+                    privateData(other).flatMap(data -> data.copyProof().doubt());
             if (doubt.isPresent()) {
-                return Optional.of("the replaced Go peer's files may have the only copy of other data while channel "
-                        + other + " " + doubt.get());
+                return Remaining.because(waitsFor(other, doubt.get()), removed.isPurged());
             }
+        }
+        List<String> losses = losses(channels, purges.order());
+        if (!losses.isEmpty() && purges.order() != Order.LOSS_ACCEPTED) {
+            return Remaining.because(
+                    CopyProof.obstacle(copy, removed, String.join(", and ", losses)), removed.isPurged());
         }
         goPeer.deleteLedgers();
-        found = Purged.NOTHING;
         LOG.warn(
-                "Deleted the replaced Go peer's ledgers, because they hold purged data: channel={}. A return to the Go peer now needs a new join"
-                        + " of each channel",
-                channel);
-        return Optional.empty();
+                "Deleted the replaced Go peer's ledgers, because they hold {}: channel={} acceptedLosses={}. A return to the Go peer now"
+                        + " needs a new join of each channel",
+                removed.text(),
+                channel,
+                losses);
+        return Remaining.NOTHING;
     }
 
-    private Optional<String> doubt(ChannelId other) throws IOException {
-        if (new ChannelMarks(LedgerFile.rootIn(goPeer.root())).has(other, ChannelMarks.Mark.UNJOINED)
-                || goPeer.status(other) == GoPeerFolder.Status.INCOMPLETE) {
-            return Optional.empty();
+    private List<String> losses(SortedSet<ChannelId> channels, Order order) throws IOException {
+        List<String> losses = new ArrayList<>();
+        Map<ChannelId, CopyProof> proofs = new TreeMap<>();
+        for (ChannelId other : channels) {
+            Optional<ChannelPrivateData> data = privateData(other);
+            if (data.isPresent()) {
+                proofs.put(other, data.get().copyProof());
+            } else if (goPeer.status(other) != GoPeerFolder.Status.INCOMPLETE) {
+                losses.add("channel " + other + ", which is not open");
+            }
         }
-        Optional<RocksLedger> ledger = open.apply(other);
-        Optional<String> doubt = SetAsideLedgers.doubt(ledger);
-        if (doubt.isPresent()) {
-            return doubt;
+        for (var proof : proofs.entrySet()) {
+            // A scheduled erasure is repeated, and does not read on once it has failed.
+            if (losses.isEmpty() || order != Order.SCHEDULED) {
+                proof.getValue()
+                        .loss(new GoPeerCopy(goPeer, proof.getKey()), order)
+                        .ifPresent(loss -> losses.add("in channel " + proof.getKey() + " " + loss));
+            }
         }
-        if (ledger.orElseThrow().audit().state().chain().historyStart() > goPeer.firstBlock(other)) {
-            return Optional.of("lacks the history of their first blocks");
-        }
-        boolean isComplete = ledger.orElseThrow().chain().height() >= goPeer.height(other)
-                && ledger.get().privateData().orElseThrow().importRecord().isComplete();
-        return isComplete ? Optional.empty() : Optional.of("has not imported all of them; the next start tries again");
+        return losses;
     }
 }

@@ -89,7 +89,6 @@ class PrivateDataTakeoverTest {
     private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
     private final Map<ByteString, ByteString> committed = new HashMap<>();
     private final Map<ByteString, ByteString> uncommitted = new HashMap<>();
-    private final List<ByteString> purged = new ArrayList<>();
     private final CompletableFuture<Void> scanMayGoOn = new CompletableFuture<>();
     private final CompletableFuture<Void> firstLook = new CompletableFuture<>();
     private final Executor threads = task -> new Thread(() -> {
@@ -431,7 +430,12 @@ class PrivateDataTakeoverTest {
     }
 
     private void purge(String key) {
-        purged.add(copyFromUtf8(key));
+        KVRWSet deletion = KVRWSet.newBuilder()
+                .addWrites(KVWrite.newBuilder().setKey(key).setIsDelete(true))
+                .build();
+        ChaincodeChanges changes = ChaincodeChanges.of("basic").writePrivate("prices", deletion);
+        changes.hashes("prices").getHashedWritesBuilder(0).setIsPurge(true);
+        append(channel.endorsed("basic", changes));
     }
 
     private Optional<String> eraseGoPeer() throws IOException {
@@ -439,8 +443,8 @@ class PrivateDataTakeoverTest {
                         folder,
                         HandmadeChannel.NAME,
                         name -> Optional.of(ledger).filter(any -> name.equals(HandmadeChannel.NAME)))
-                .erase(new OldCopies.Purges(
-                        ledger.height(), (collection, key, from) -> purged.contains(key), false, false));
+                .erase(new OldCopies.Purges(ledger.height(), OldCopies.Order.SCHEDULED, false)).obstacles().stream()
+                        .findFirst();
     }
 
     private List<Path> goPeersPrivateFiles() throws IOException {
@@ -475,13 +479,11 @@ class PrivateDataTakeoverTest {
     void theGoPeersLedgersStayWhileTheyMayHaveTheOnlyCopyOfOtherData() throws IOException {
         define(ORG1, ORG2);
         commit("purged", true);
-        purge("purged");
-        LevelDbLog.write(folder.resolve("ledgersData/pvtdataStore"), committed);
-        assertThat(eraseGoPeer()).get(STRING).contains("channel handmade");
-
         takeOver().join();
+        purge("purged");
         Files.createDirectories(folder.resolve("ledgersData/chains/chains/paused"));
-        assertThat(eraseGoPeer()).get(STRING).endsWith("channel paused is not open");
+
+        assertThat(eraseGoPeer()).get(STRING).contains("would lose channel paused, which is not open");
         assertThat(goPeersPrivateFiles()).isNotEmpty();
     }
 

@@ -93,6 +93,11 @@ public final class PrivateRows {
         return join(place(set.place()), set.collection().qualifiedName().toByteArray());
     }
 
+    /** Whether bytes from a damaged file have the form of such a key. No chain has 2<sup>30</sup> blocks. */
+    public static boolean isSet(byte[] key) {
+        return key.length > PLACE_BYTES && Long.compareUnsigned(Keys.number(key), 1L << 30) < 0;
+    }
+
     /** The set that such a key names. */
     public static SetId set(byte[] key) {
         ByteBuffer row = ByteBuffer.wrap(key);

@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /** Writes a LevelDB that consists of one log with one write batch. */
-final class LevelDbLog {
+public final class LevelDbLog {
     private static final int HEADER = 7;
     private static final int FRAGMENT = (32 << 10) - HEADER;
 
     private LevelDbLog() {}
 
-    static void write(Path database, Map<ByteString, ByteString> rows) throws IOException {
+    public static void write(Path database, Map<ByteString, ByteString> rows) throws IOException {
         byte[] batch = batch(rows);
         try (OutputStream log =
                 Files.newOutputStream(Files.createDirectories(database).resolve("000001.log"))) {
