@@ -18,6 +18,7 @@ import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.pvtstore.rows.MissingNote;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.PushWriter;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;

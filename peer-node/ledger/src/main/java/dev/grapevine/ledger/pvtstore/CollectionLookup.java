@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.CollectionVersions;
 import dev.grapevine.ledger.state.Space;
 import java.util.HashMap;
 import java.util.List;

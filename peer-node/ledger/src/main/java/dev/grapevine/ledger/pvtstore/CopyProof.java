@@ -5,6 +5,8 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.OldCopies.Order;
 import dev.grapevine.ledger.privatedata.OldCopies.Purges;
+import dev.grapevine.ledger.privatedata.OldCopy;
+import dev.grapevine.ledger.pvtstore.rows.CollectionVersions;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;

@@ -8,6 +8,7 @@ import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.OldCopy;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
@@ -211,7 +212,7 @@ final class CopySurvey implements OldCopy.Reader {
         } else if (now.store().hasTransaction(push.transaction())) {
             // The transaction precedes the snapshot.
             for (PrivateSet.Write write : set.writes()) {
-                value(new PlainValue(push.collection(), write.key(), write.value()));
+                value(push.collection(), write.key(), write.value());
                 predatesSnapshot |= !isCurrent(push.collection(), write);
             }
         } else if (notePurges(push.collection(), set.keyHashes(), Height.ofBlock(push.height()))
@@ -235,7 +236,8 @@ final class CopySurvey implements OldCopy.Reader {
     }
 
     @Override
-    public void value(PlainValue value) {
+    public void value(Space collection, ByteString key, ByteString bytes) {
+        PlainValue value = new PlainValue(collection, key, bytes);
         recover(value);
         ByteString keyHash = Sha256.of(value.key());
         StateEntry entry = tables.state.get(value.collection(), keyHash);

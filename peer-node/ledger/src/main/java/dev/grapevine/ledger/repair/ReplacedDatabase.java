@@ -7,9 +7,8 @@ import dev.grapevine.base.Sha256;
 import dev.grapevine.base.files.FileLookup;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.backup.ClosedHeight;
+import dev.grapevine.ledger.privatedata.OldCopy;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
-import dev.grapevine.ledger.pvtstore.OldCopy;
-import dev.grapevine.ledger.pvtstore.PlainValue;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.rocks.BlobFile;
@@ -128,10 +127,10 @@ record ReplacedDatabase(Path directory, Path database) implements OldCopy {
             if (table == Table.PRIVATE_SETS && PrivateRows.isSet(key)) {
                 reader.committed(PrivateRows.set(key), UnsafeByteOperations.unsafeWrap(value));
             } else if (table == Table.PRIVATE_KEYS && PrivateRows.isValue(value) && Bytes.contains(key, (byte) 0)) {
-                reader.value(new PlainValue(
+                reader.value(
                         Space.ofQualifiedName(StateKeys.space(key)),
                         PrivateRows.keyOf(value),
-                        PrivateRows.valueOf(value)));
+                        PrivateRows.valueOf(value));
             } else if (table == Table.TRANSIENT && PrivateRows.isNote(key)) {
                 readPush(key, value, heights, reader);
             }

@@ -2,7 +2,7 @@ package dev.grapevine.migration.takeover;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.ledger.pvtstore.OldCopy;
+import dev.grapevine.ledger.privatedata.OldCopy;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
@@ -51,7 +51,7 @@ record GoPeerCopy(GoPeerFolder goPeer, ChannelId channel) implements OldCopy {
         DamageHandler damage = cause -> reader.unreadable();
         goPeer.readCommittedSets(channel, reader::committed, damage);
         goPeer.readUncommittedSets(channel, reader::uncommitted, damage);
-        goPeer.readPrivateState(channel, reader::value, damage);
+        goPeer.readPrivateState(channel, row -> reader.value(row.collection(), row.key(), row.value()), damage);
     }
 
     /** The search sees deleted rows too. */

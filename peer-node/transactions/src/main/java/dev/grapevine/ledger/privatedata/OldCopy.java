@@ -1,8 +1,7 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.privatedata;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.privatedata.PrivateWriteSet;
-import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.state.Space;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +23,7 @@ public interface OldCopy {
         /** The endorser's height is 0 if it is not known. */
         void uncommitted(PrivateWriteSet set);
 
-        void value(PlainValue value);
+        void value(Space collection, ByteString key, ByteString value);
 
         /** A part of the files cannot be searched, and may hold anything. */
         void unreadable();

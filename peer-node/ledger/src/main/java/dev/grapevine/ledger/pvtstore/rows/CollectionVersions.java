@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.CollectionHistory;
@@ -21,9 +21,9 @@ import org.rocksdb.RocksDBException;
  *
  * @param byBlock collections by name, by the block that defined them
  */
-record CollectionVersions(NavigableMap<Long, Map<ByteString, Definition.Collection>> byBlock) {
+public record CollectionVersions(NavigableMap<Long, Map<ByteString, Definition.Collection>> byBlock) {
 
-    static CollectionVersions read(RocksTables open, ByteString chaincode) throws RocksDBException {
+    public static CollectionVersions read(RocksTables open, ByteString chaincode) throws RocksDBException {
         NavigableMap<Long, Map<ByteString, Definition.Collection>> versions = new TreeMap<>();
         byte[] any = CollectionsKey.of(chaincode, 0).toByteArray();
         TableRows.each(open, Table.COLLECTIONS, Arrays.copyOf(any, any.length - Long.BYTES), (key, definition) -> {
@@ -35,7 +35,7 @@ record CollectionVersions(NavigableMap<Long, Map<ByteString, Definition.Collecti
     }
 
     /** A definition that cannot be read has no members; private data never stops a commit. */
-    static Map<ByteString, Definition.Collection> parse(ByteString definition, ByteString chaincode) {
+    public static Map<ByteString, Definition.Collection> parse(ByteString definition, ByteString chaincode) {
         try {
             return CollectionHistory.all(definition, chaincode);
         } catch (UndecidableException e) {
@@ -43,18 +43,18 @@ record CollectionVersions(NavigableMap<Long, Map<ByteString, Definition.Collecti
         }
     }
 
-    Map<ByteString, Definition.Collection> newest() {
+    public Map<ByteString, Definition.Collection> newest() {
         return byBlock.isEmpty() ? Map.of() : byBlock.lastEntry().getValue();
     }
 
     /** The definition in force for the transactions of a block. */
-    Optional<Definition.Collection> at(ByteString name, long block) {
+    public Optional<Definition.Collection> at(ByteString name, long block) {
         return Optional.ofNullable(byBlock.lowerEntry(block))
                 .map(version -> version.getValue().get(name));
     }
 
     /** The definition in force for a block, and all later ones. */
-    Stream<Definition.Collection> since(ByteString name, long block) {
+    public Stream<Definition.Collection> since(ByteString name, long block) {
         return Stream.concat(
                 at(name, block).stream(),
                 byBlock.tailMap(block).values().stream().flatMap(version -> Stream.ofNullable(version.get(name))));

@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.base.time.Pool;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Stores the private data that other peers send. Endorsers wait for their pushes, so these do not stand behind blocks: a thread of its own
  * does all durable writes that are queued and syncs the log once. It then does one of the others, of which a catch-up queues thousands.
  */
-final class PushWriter implements AutoCloseable {
+public final class PushWriter implements AutoCloseable {
     private final Supplier<Runnable> syncs;
     private final Queue<Write<?>> awaitingSync = new ConcurrentLinkedQueue<>();
     private final Queue<Write<?>> others = new ConcurrentLinkedQueue<>();
@@ -36,7 +36,7 @@ final class PushWriter implements AutoCloseable {
     }
 
     /** @param syncs asked before a group of writes for what makes that group durable */
-    PushWriter(String channel, Supplier<Runnable> syncs) {
+    public PushWriter(String channel, Supplier<Runnable> syncs) {
         this.syncs = syncs;
         this.thread = Pool.LEDGER_PUSHES.ofChannel(channel);
     }
@@ -47,7 +47,7 @@ final class PushWriter implements AutoCloseable {
      * @param durable whether {@code done} has to wait for a sync
      * @param done told once, on the thread, with the result or the failure
      */
-    <T> void add(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+    public <T> void add(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
         Write<T> write = new Write<>(action, done);
         Queue<Write<?>> waiting = durable ? awaitingSync : others;
         waiting.add(write);

@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
