@@ -3,6 +3,7 @@ package dev.grapevine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -90,7 +91,12 @@ class SignatureProvidersTest {
     @Tag("full")
     void theNativeOneGivesEveryRecordedTransactionTheCodeOfAGoPeer() throws IOException {
         List<String> differences = new ArrayList<>();
-        new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, NATIVE, ForkJoinPool.commonPool())
+        new Replay(
+                        new MemoryStateStore(),
+                        StateDatabase.LEVELDB,
+                        FabricReleases.NONE,
+                        NATIVE,
+                        ForkJoinPool.commonPool())
                 .run(
                         recorded().iterator(),
                         block -> differences.addAll(

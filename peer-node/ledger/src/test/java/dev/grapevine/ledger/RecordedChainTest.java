@@ -53,7 +53,12 @@ class RecordedChainTest {
         counted.verifiedDigests.set(0);
         List<String> differences = new ArrayList<>();
 
-        new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, provider, ForkJoinPool.commonPool())
+        new Replay(
+                        new MemoryStateStore(),
+                        StateDatabase.LEVELDB,
+                        RecordedChain.RELEASE,
+                        provider,
+                        ForkJoinPool.commonPool())
                 .run(
                         blocks.iterator(),
                         block -> differences.addAll(

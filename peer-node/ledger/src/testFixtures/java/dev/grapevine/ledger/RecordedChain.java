@@ -1,6 +1,7 @@
 package dev.grapevine.ledger;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -29,6 +30,9 @@ import org.hyperledger.fabric.protos.common.Block;
 /** A real channel, and what a Go peer made of it. */
 public final class RecordedChain {
     public static final ChannelId CHANNEL = new ChannelId("ledgerlab");
+
+    /** The release of the Go peer. Later ones refuse block 372, whose configuration is not alone. */
+    public static final FabricReleases RELEASE = ReleaseChains.named("3.1.5");
 
     private RecordedChain() {}
 
@@ -92,8 +96,8 @@ public final class RecordedChain {
 
     private static Outcome replay() {
         StateStore store = openStore();
-        Replay replay =
-                new Replay(store, StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+        Replay replay = new Replay(
+                store, StateDatabase.LEVELDB, RELEASE, SignatureProvider.fastest(), ForkJoinPool.commonPool());
         List<String> differences = new ArrayList<>();
         ReasonCheck reasons = new ReasonCheck();
         Consumer<ValidatedBlock> compare = block -> Stream.concat(

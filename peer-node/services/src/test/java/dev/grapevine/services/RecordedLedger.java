@@ -43,8 +43,9 @@ public final class RecordedLedger implements AutoCloseable {
     public static final List<Block> BLOCKS = RecordedChain.blocks();
     static final ChannelConfig CONFIG =
             ChannelConfig.ofBlock(BLOCKS.get(0), SignatureProvider.fastest()).value();
-    private static final ValidationSettings VALIDATION =
-            new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+    private static final ValidationSettings VALIDATION = new ValidationSettings(
+                    StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool())
+            .with(RecordedChain.RELEASE);
 
     public final ScriptedPeer peer = new ScriptedPeer();
     public final ServedChannels channels;
@@ -110,7 +111,8 @@ public final class RecordedLedger implements AutoCloseable {
         return new RecordedLedger(
                 folder,
                 null,
-                new ValidationSettings(VALIDATION.database(), VALIDATION.provider(), VALIDATION.workers(), kept));
+                new ValidationSettings(VALIDATION.database(), VALIDATION.provider(), VALIDATION.workers(), kept)
+                        .with(RecordedChain.RELEASE));
     }
 
     /** A peer whose validation has stopped at the genesis block. */

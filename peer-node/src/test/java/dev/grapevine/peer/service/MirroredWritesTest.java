@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.gossipservice.ValidatedBlock;
 import dev.grapevine.ledger.JudgedChain;
+import dev.grapevine.ledger.ReleaseChains;
 import dev.grapevine.ledger.Replay;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -30,8 +31,12 @@ class MirroredWritesTest {
     void theyAddUpToThePublicStateAfterEveryBlock() throws IOException {
         Map<List<ByteString>, ByteString> mirror = new HashMap<>();
         MemoryStateStore store = new MemoryStateStore();
-        Replay replay =
-                new Replay(store, StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+        Replay replay = new Replay(
+                store,
+                StateDatabase.LEVELDB,
+                ReleaseChains.named("3.1.5"),
+                SignatureProvider.fastest(),
+                ForkJoinPool.commonPool());
         List<JudgedChain.Case> cases =
                 JudgedChain.read(RecordedNetwork.path("validation"), "leveldb").cases();
         replay.run(List.of(cases.get(0).block()).iterator(), genesis -> {});

@@ -1,7 +1,6 @@
 package dev.grapevine.ledger;
 
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -33,11 +32,6 @@ public final class Replay {
     private @Nullable BlockValidator validator;
     private @Nullable ValidationRun run;
     private BlockHeader last = BlockHeader.getDefaultInstance();
-
-    /** Validates as the newest release of Fabric does. */
-    public Replay(StateStore store, StateDatabase database, SignatureProvider provider, Executor workers) {
-        this(store, database, FabricReleases.of(FabricRelease.NEWEST), provider, workers);
-    }
 
     /**
      * @param store an empty one

@@ -146,7 +146,11 @@ class StateCrashTest {
     /** The snapshots of a chain that is validated without any accident. */
     private static final class Expected {
         private final Replay replay = new Replay(
-                new MemoryStateStore(), StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+                new MemoryStateStore(),
+                StateDatabase.LEVELDB,
+                RecordedChain.RELEASE,
+                SignatureProvider.fastest(),
+                ForkJoinPool.commonPool());
         private final Path folder;
         private int validated;
 

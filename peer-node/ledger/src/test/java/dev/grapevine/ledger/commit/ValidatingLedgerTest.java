@@ -59,8 +59,9 @@ class ValidatingLedgerTest {
     private static final List<ClaimedVerdict> VERDICTS =
             RECORDED.stream().map(ClaimedVerdict::of).toList();
     private static final ByteString CHAINCODE = ByteString.copyFromUtf8("kvstore");
-    static final ValidationSettings SETTINGS =
-            new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool());
+    static final ValidationSettings SETTINGS = new ValidationSettings(
+                    StateDatabase.LEVELDB, SignatureProvider.fastest(), ForkJoinPool.commonPool())
+            .with(RecordedChain.RELEASE);
 
     @TempDir
     Path root;

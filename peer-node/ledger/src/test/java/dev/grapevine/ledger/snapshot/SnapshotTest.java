@@ -42,7 +42,11 @@ class SnapshotTest {
         MemoryStateStore store = new MemoryStateStore();
         Snapshot snapshot = Snapshot.open(RecordedChain.replayed().middle());
         ChannelConfig config = SnapshotLoader.load(snapshot, store, PROVIDER);
-        BlockValidator validator = new BlockValidator(store, StateDatabase.LEVELDB, new ChannelRules(config));
+        BlockValidator validator = new BlockValidator(
+                store,
+                StateDatabase.LEVELDB,
+                new ChannelRules(config),
+                any -> RecordedChain.RELEASE.named(RecordedChain.CHANNEL));
 
         List<Block> blocks = RecordedChain.blocks();
         for (Block block : blocks.subList(RecordedChain.MIDDLE + 1, blocks.size())) {
