@@ -4,6 +4,9 @@ import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.names.AddressRanges;
+import dev.grapevine.crypto.names.HostSyntax;
+import dev.grapevine.crypto.names.UriSyntax;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
 import java.util.ArrayList;

@@ -4,6 +4,9 @@ import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.names.AddressRanges;
+import dev.grapevine.crypto.names.HostSyntax;
+import dev.grapevine.crypto.names.Mailbox;
 import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.release.FabricRules.Change;
 import dev.grapevine.crypto.sign.DerCursor;

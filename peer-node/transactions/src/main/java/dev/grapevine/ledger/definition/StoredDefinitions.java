@@ -202,7 +202,7 @@ record StoredDefinitions(BiFunction<Space, ByteString, ByteString> state) {
 
     private static UndecidableException undecidable(ByteString chaincode, String why) {
         return new UndecidableException("the definition of chaincode '" + chaincode.toStringUtf8() + "' is invalid: "
-                + why + ". Go peers stop here as well; the channel's organisations must find out how it was"
+                + why + ". The channel's organisations must find out how it was"
                 + " committed");
     }
 }

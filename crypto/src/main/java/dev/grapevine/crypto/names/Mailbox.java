@@ -1,4 +1,4 @@
-package dev.grapevine.crypto.msp;
+package dev.grapevine.crypto.names;
 
 import java.util.Comparator;
 import java.util.Locale;
@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * @param local the local part without its quotation marks and backslashes
  * @param domain the domain in lower case
  */
-record Mailbox(String local, String domain) {
+public record Mailbox(String local, String domain) {
     /** A hash table would take quadratic time for addresses that a sender has chosen to collide. */
-    static final Comparator<Mailbox> ORDER =
+    public static final Comparator<Mailbox> ORDER =
             Comparator.comparing(Mailbox::domain).thenComparing(Mailbox::local);
 
     private static final Pattern ATOM = Pattern.compile("[A-Za-z0-9!#$%&'*+/=?^_`{|}~.-]");
@@ -22,7 +22,7 @@ record Mailbox(String local, String domain) {
     private static final Pattern ANY = Pattern.compile("[\\s\\S]");
 
     /** Reads a text of ASCII characters. */
-    static Optional<Mailbox> of(String text) {
+    public static Optional<Mailbox> of(String text) {
         boolean quoted = text.startsWith("\"");
         StringBuilder local = new StringBuilder();
         int at = quoted ? 1 : 0;
@@ -50,7 +50,7 @@ record Mailbox(String local, String domain) {
     }
 
     /** Go accepts a second separator as a part of the domain only before 1.27. */
-    boolean hasSecondSeparator() {
+    public boolean hasSecondSeparator() {
         return domain.contains("@");
     }
 

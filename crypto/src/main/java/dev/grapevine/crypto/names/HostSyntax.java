@@ -1,10 +1,10 @@
-package dev.grapevine.crypto.msp;
+package dev.grapevine.crypto.names;
 
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** The forms of host names and IP addresses that Go's certificate verification accepts. No pattern repeats a group without bound, which would recurse. */
-final class HostSyntax {
+public final class HostSyntax {
     private static final Pattern VISIBLE = Pattern.compile("[!-~]*");
     private static final Pattern LEGACY_LABEL = Pattern.compile("[A-Za-z0-9_:][A-Za-z0-9_:-]*");
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
@@ -14,29 +14,29 @@ final class HostSyntax {
     private HostSyntax() {}
 
     /** Whether the text is empty, or consists of labels of visible ASCII characters. */
-    static boolean isDomain(String text) {
+    public static boolean isDomain(String text) {
         return VISIBLE.matcher(text).matches() && !text.startsWith(".") && !text.endsWith(".") && !text.contains("..");
     }
 
     /** A constraint may begin with a dot. */
-    static boolean isDomainConstraint(String text) {
+    public static boolean isDomainConstraint(String text) {
         return isDomain(text.startsWith(".") ? "a" + text : text);
     }
 
     /** Whether Go 1.14 took a common name for a host name. Fabric has kept that rule. */
-    static boolean isLegacyHost(String text) {
+    public static boolean isLegacyHost(String text) {
         String[] labels = (text.endsWith(".") ? text.substring(0, text.length() - 1) : text).split("\\.", -1);
         return Arrays.stream(labels)
                 .skip(labels[0].equals("*") ? 1 : 0)
                 .allMatch(label -> LEGACY_LABEL.matcher(label).matches());
     }
 
-    static boolean isIpv4(String text) {
+    public static boolean isIpv4(String text) {
         return IPV4.matcher(text).matches();
     }
 
     /** Whether the text is an IPv6 address without a zone. */
-    static boolean isIpv6(String text) {
+    public static boolean isIpv6(String text) {
         int tail = text.lastIndexOf(':') + 1;
         String plain = isIpv4(text.substring(tail)) ? text.substring(0, tail) + "0:0" : text;
         String[] halves = plain.split("::", -1);

@@ -1,4 +1,4 @@
-package dev.grapevine.crypto.msp;
+package dev.grapevine.crypto.names;
 
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
@@ -15,7 +15,7 @@ import java.util.List;
  * The IP ranges of one subtree of name constraints. Go sorts them and asks only the range that precedes an address. Before Go 1.27, that differs
  * from asking all of them where a range's address has bits set outside its mask, so the same search is made here.
  */
-final class AddressRanges {
+public final class AddressRanges {
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
     private static final ByteString IPV4_IN_IPV6 = ByteString.fromHex("00000000000000000000ffff");
 
@@ -48,7 +48,7 @@ final class AddressRanges {
     }
 
     /** Adds an address that is followed by its mask. */
-    void add(ByteString value) throws RefusedException {
+    public void add(ByteString value) throws RefusedException {
         demand(value.size() == 8 || value.size() == 32, "an IP range is malformed");
         ByteString mask = value.substring(value.size() / 2);
         BigInteger hosts = BigInteger.ONE.shiftLeft(mask.size() * Byte.SIZE).subtract(number(mask));
@@ -56,24 +56,24 @@ final class AddressRanges {
         ranges.add(new Range(value.substring(0, mask.size()), mask));
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return ranges.isEmpty();
     }
 
     /** Whether this is an IPv4 address in the form of IPv6. */
-    static boolean isMapped(ByteString address) {
+    public static boolean isMapped(ByteString address) {
         return address.startsWith(IPV4_IN_IPV6);
     }
 
-    boolean hasMappedAddress() {
+    public boolean hasMappedAddress() {
         return ranges.stream().anyMatch(range -> isMapped(range.address));
     }
 
-    boolean hasHostBits() {
+    public boolean hasHostBits() {
         return ranges.stream().anyMatch(range -> !range.equals(range.masked()));
     }
 
-    boolean contains(ByteString address, FabricRules release) {
+    public boolean contains(ByteString address, FabricRules release) {
         List<Range> sorted = ranges.stream()
                 .map(range -> release.has(Change.GO_1_27_CERTIFICATES) ? range.masked() : range)
                 .filter(range -> range.address.size() == address.size())

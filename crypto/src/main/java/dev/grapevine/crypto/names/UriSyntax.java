@@ -1,4 +1,4 @@
-package dev.grapevine.crypto.msp;
+package dev.grapevine.crypto.names;
 
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the host of a URI as Go's {@code url.Parse} does. A certificate with a URI that it refuses is malformed. */
-final class UriSyntax {
+public final class UriSyntax {
     private static final String MALFORMED = "a URI among the alternative names is malformed";
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*:");
@@ -22,7 +22,7 @@ final class UriSyntax {
     private UriSyntax() {}
 
     /** Returns the host with its port, or an empty text if the URI has none. */
-    static String host(String uri) throws RefusedException {
+    public static String host(String uri) throws RefusedException {
         String withoutFragment = before(uri, "#");
         demand(!CONTROL.matcher(withoutFragment).find(), MALFORMED);
         checkEscapes(uri.substring(withoutFragment.length()));
