@@ -23,11 +23,14 @@ import org.hyperledger.fabric.protos.common.OrdererAddresses;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 
 /**
- * Asks whether the peer accepts each recorded MSP, and whether the identity is valid for it. The MSPs of one version share a channel under different
+ * Asks whether the peer accepts each recorded MSP, and whether the identity is valid for it. MSPs of one version share a channel under different
  * IDs. Each identity creates a proposal with a wrong signature, and the peer's log says which check has refused it.
  */
 record IdentityQuestions(Interview interview) {
     private static final int IDEMIX = 1;
+
+    /** On a busy machine, a join with more MSPs can exceed the peer's timeout. */
+    private static final int IN_A_CHANNEL = 100;
 
     /** The MSP's configuration and the identity have one character for each byte. */
     private record Member(String question, int type, String config, String identity) {
@@ -66,7 +69,11 @@ record IdentityQuestions(Interview interview) {
         for (Map.Entry<String, List<Member>> each : byVersion.entrySet()) {
             try (LoneGoPeer peer = interview.start(StateDatabase.LEVELDB)) {
                 peer.join(HandmadeChannel.NAME.name(), Configurations.HANDMADE);
-                ask(peer, empty(each.getKey()), each.getValue());
+                List<Member> members = each.getValue();
+                for (int first = 0; first < members.size(); first += IN_A_CHANNEL) {
+                    int end = Math.min(first + IN_A_CHANNEL, members.size());
+                    ask(peer, "members" + first, empty(each.getKey()), members.subList(first, end));
+                }
             }
         }
     }
@@ -92,7 +99,7 @@ record IdentityQuestions(Interview interview) {
         }
     }
 
-    private void ask(LoneGoPeer peer, Config empty, List<Member> members) throws IOException {
+    private void ask(LoneGoPeer peer, String channel, Config empty, List<Member> members) throws IOException {
         Map<String, String> ids = new HashMap<>();
         Map<String, ConfigGroup> accepted = new HashMap<>();
         for (Member member : members) {
@@ -106,24 +113,24 @@ record IdentityQuestions(Interview interview) {
             }
         }
         if (!accepted.isEmpty()) {
-            peer.join("members", Configurations.genesis("members", with(empty, accepted)));
+            peer.join(channel, Configurations.genesis(channel, with(empty, accepted)));
         }
         for (Member member : members) {
             String id = ids.get(member.config());
             if (accepted.containsKey(id)) {
-                ask(peer, member.question(), member.renamed(member.identity(), id));
+                ask(peer, channel, member.question(), member.renamed(member.identity(), id));
             } else {
                 interview.answers().put(member.question(), "MSP refused");
             }
         }
     }
 
-    private void ask(LoneGoPeer peer, String question, ByteString creator) throws IOException {
+    private void ask(LoneGoPeer peer, String channel, String question, ByteString creator) throws IOException {
         peer.newLog();
         String message;
         try {
             message = peer.propose(LoneGoPeer.proposal(
-                            "members", creator, _ -> ByteString.copyFromUtf8("wrong"), ByteString.EMPTY))
+                            channel, creator, _ -> ByteString.copyFromUtf8("wrong"), ByteString.EMPTY))
                     .getResponse()
                     .getMessage();
         } catch (StatusRuntimeException e) {
