@@ -7,6 +7,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.ledger.privatedata.OldCopies.Remaining;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
@@ -117,7 +118,7 @@ class ErasureTest {
 
     @Test
     void noErasureIsReportedWhileAnOldCopyRemainsAndItIsTriedAgainSoon() {
-        AtomicReference<Optional<String>> obstacle = new AtomicReference<>(Optional.of("a copy is in use"));
+        AtomicReference<Remaining> obstacle = new AtomicReference<>(Remaining.because("a copy is in use", true));
         channel.close();
         PrivateDataSettings usual = new PrivateDataSettings(new MspId(PrivateDataChannel.ORG1), 1000);
         channel = new PrivateDataChannel(folder, usual.with(purges -> obstacle.get()), true);
@@ -129,12 +130,12 @@ class ErasureTest {
         assertThat(purgedAndErased()).containsExactly(purged, 0L);
         assertThat(erasures()).isZero();
 
-        obstacle.set(Optional.empty());
+        obstacle.set(Remaining.NOTHING);
         channel.pass(Duration.ofMinutes(1));
         assertThat(purgedAndErased()).containsExactly(purged, purged);
         assertThat(erasures()).isOne();
 
-        obstacle.set(Optional.of("a copy has come back"));
+        obstacle.set(Remaining.because("a copy has come back", true));
         channel.pass(Duration.ofHours(1));
         assertThat(purgedAndErased()).containsExactly(purged, 0L);
     }
