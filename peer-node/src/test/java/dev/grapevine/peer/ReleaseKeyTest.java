@@ -8,11 +8,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.ReleaseChains;
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.InPlaceRestore;
+import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.peer.config.UnnamedRelease;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +84,29 @@ class ReleaseKeyTest {
 
             peer.admin().rebuildUnderRelease(CHANNEL, 4).join();
 
+            assertThat(lastCommitHash(peer)).isEqualTo(GO_HASH);
+        }
+    }
+
+    @Test
+    void aRestoreKeepsTheRulesOfBlocksThatTheBackupHadOnlyStored(@TempDir Path backups) throws IOException {
+        storeChain();
+        try (GossipPeer peer = network.start(options.with("ledger.backups.rootDir", backups))) {
+            eventually(() -> assertThat(peer.findings().join())
+                    .anyMatch(finding -> finding.name().equals("validation_stopped")));
+            peer.admin().backup().join();
+        }
+        try (GossipPeer peer = network.start(options.with(KEY, "3.1.6"))) {
+            assertThat(lastCommitHash(peer)).isEqualTo(GO_HASH);
+        }
+
+        BackupDirectory directory = new BackupDirectory(backups);
+        new InPlaceRestore(
+                        new Restore(directory, directory.read(1)),
+                        options.nodeOptions().storage())
+                .run(Progress.NONE);
+
+        try (GossipPeer peer = network.start(options.with(KEY, "3.1.6"))) {
             assertThat(lastCommitHash(peer)).isEqualTo(GO_HASH);
         }
     }

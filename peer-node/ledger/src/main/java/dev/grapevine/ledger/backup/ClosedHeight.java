@@ -7,6 +7,7 @@ import dev.grapevine.ledger.rocks.ReadOnlyDatabase;
 import dev.grapevine.ledger.rocks.Table;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -31,6 +32,18 @@ public record ClosedHeight(long atLeast, boolean isCertain) {
                     : new ClosedHeight(noted, false);
         } catch (RocksDBException damaged) {
             return new ClosedHeight(noted, false);
+        }
+    }
+
+    /** Returns one past the last block that has validation codes; empty if the database is unreadable. */
+    static OptionalLong judged(Path database) {
+        try (ReadOnlyDatabase stored = new ReadOnlyDatabase(database, Table.VERDICTS);
+                RocksIterator verdicts = stored.db().newIterator(stored.of(Table.VERDICTS))) {
+            verdicts.seekToLast();
+            verdicts.status();
+            return OptionalLong.of(verdicts.isValid() ? Keys.number(verdicts.key()) + 1 : 0);
+        } catch (RocksDBException damaged) {
+            return OptionalLong.empty();
         }
     }
 }

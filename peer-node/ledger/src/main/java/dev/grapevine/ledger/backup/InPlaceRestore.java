@@ -212,7 +212,7 @@ public record InPlaceRestore(Restore restore, Path data) {
         goal.write(Math.max(goal.read(), former > restored ? former : 0), isOpenEnded || former < restored);
     }
 
-    /** Has the blocks after the backup validated under the rules that the replaced ledger gave them. */
+    /** Has the blocks without codes in the backup validated under the rules that the replaced ledger gave them. */
     private void keepLaterRules(ChannelId channel) throws IOException {
         Path kept = LedgerFile.DATABASE.in(formerHeights().resolve(channel.name()));
         RuleHistory replaced;
@@ -223,8 +223,10 @@ public record InPlaceRestore(Restore restore, Path data) {
         }
         DurableDirectories.create(formerHeights().resolve(channel.name()));
         RuleHistory.of(kept).continueWith(replaced, 0);
-        RuleHistory.of(LedgerFile.DATABASE.in(staged(), channel))
-                .continueWith(RuleHistory.of(kept), restore.backup().heights().getOrDefault(channel, 0L));
+        Path restored = LedgerFile.DATABASE.in(staged(), channel);
+        long judged =
+                ClosedHeight.judged(restored).orElse(restore.backup().heights().getOrDefault(channel, 0L));
+        RuleHistory.of(restored).continueWith(RuleHistory.of(kept), judged);
     }
 
     private Result exchange(List<VerifiedLedger> audits) throws IOException {
