@@ -88,6 +88,10 @@ final class TakenOverBlocks {
         try {
             own = validator.validate(examined.get());
         } catch (DisputedException e) {
+            if (!e.dispute().someReleaseRefuses() && !explains(e.dispute(), go)) {
+                // The remedy is to name a release, whose codes then show the contradiction.
+                throw e;
+            }
             return trust(validator, block, go, Dispute.REASON_TO_TRUST).with(e.dispute());
         } catch (UndecidableException e) {
             return trust(validator, block, go, String.valueOf(e.getMessage()));
@@ -99,7 +103,7 @@ final class TakenOverBlocks {
             }
             return own;
         }
-        Optional<Dispute> dispute = own.outcome().dispute().filter(found -> found.someReleaseGives(go.codes()));
+        Optional<Dispute> dispute = own.outcome().dispute().filter(found -> explains(found, go));
         if (dispute.isPresent()) {
             return trust(validator, block, go, Dispute.REASON_TO_TRUST).with(dispute.get());
         }
@@ -137,6 +141,12 @@ final class TakenOverBlocks {
                     reason);
         }
         return trusted;
+    }
+
+    /** Whether some release finds the same transactions valid as the Go peer. */
+    private static boolean explains(Dispute dispute, ValidationResult go) {
+        return dispute.someReleaseGives(
+                codes -> contradiction(codes, go.codes()).isEmpty());
     }
 
     /** Describes the first transaction that only one of the peers finds valid. */

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,9 @@ final class BlockComparison {
             own = validator.validate(examined);
         } catch (DisputedException e) {
             list(e.dispute(), go);
+            if (!e.dispute().someReleaseRefuses() && !explains(e.dispute(), block, go)) {
+                found.add("No release of Fabric gives the block the Go peer's validation codes.");
+            }
             return trust(block, go, Dispute.REASON_TO_TRUST).with(e.dispute());
         } catch (UndecidableException e) {
             if (TransactionHeader.isConfiguration(block)) {
@@ -121,7 +125,7 @@ final class BlockComparison {
             countCompared(block);
             return own;
         }
-        Optional<Dispute> explanation = outcome.dispute().filter(dispute -> dispute.someReleaseGives(go.codes()));
+        Optional<Dispute> explanation = outcome.dispute().filter(dispute -> explains(dispute, block, go));
         if (explanation.isPresent()) {
             return trust(block, go, Dispute.REASON_TO_TRUST).with(explanation.get());
         }
@@ -136,6 +140,17 @@ final class BlockComparison {
         Decision followed = validator.apply(block, go.codes(), true);
         countCompared(block);
         return followed;
+    }
+
+    private static boolean explains(Dispute dispute, Block block, ValidationResult go) {
+        return dispute.someReleaseGives(
+                codes -> IntStream.range(0, codes.size()).noneMatch(index -> differs(codes, go, block, index)));
+    }
+
+    private static boolean differs(ByteString codes, ValidationResult go, Block block, int index) {
+        TxValidationCode ours = code(codes.byteAt(index));
+        TxValidationCode theirs = code(go.codes().byteAt(index));
+        return ours != theirs && !isByChance(ours, theirs, block.getData().getData(index));
     }
 
     private void list(Dispute dispute, ValidationResult go) {
@@ -154,10 +169,9 @@ final class BlockComparison {
     private static List<String> differentCodes(ValidatedBlock own, ValidationResult go) {
         List<String> different = new ArrayList<>();
         for (int index = 0; index < own.codes().size(); index++) {
-            TxValidationCode ours = code(own.codes().byteAt(index));
-            TxValidationCode theirs = code(go.codes().byteAt(index));
-            if (ours != theirs
-                    && !isByChance(ours, theirs, own.block().getData().getData(index))) {
+            if (differs(own.codes(), go, own.block(), index)) {
+                TxValidationCode ours = code(own.codes().byteAt(index));
+                TxValidationCode theirs = code(go.codes().byteAt(index));
                 Reason reason = own.reasons().get(index);
                 different.add("Transaction " + own.number() + ":" + index + " ("
                         + ClientText.name(own.transactionIds().get(index)) + ") is " + theirs + " on the Go peer, and "

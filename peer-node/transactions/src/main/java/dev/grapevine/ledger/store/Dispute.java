@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -43,17 +44,21 @@ public record Dispute(long block, List<ByteString> ids, SortedMap<FabricRules, R
      */
     public record Difference(OptionalInt transaction, Map<FabricRules, String> results, String text) {}
 
-    /** Whether the rules of some release give the block these validation codes. */
-    public boolean someReleaseGives(ByteString codes) {
+    /** Whether the rules of some release give the block validation codes that pass a test. */
+    public boolean someReleaseGives(Predicate<ByteString> codes) {
         return results.values().stream()
-                .anyMatch(result -> result instanceof Committed committed
-                        && committed.codes().equals(codes));
+                .anyMatch(result -> result instanceof Committed committed && codes.test(committed.codes()));
+    }
+
+    /** Whether the rules of some release give the block no codes. */
+    public boolean someReleaseRefuses() {
+        return results.values().stream().anyMatch(Refused.class::isInstance);
     }
 
     /** Returns the disputed transactions in their order, or one difference for the whole block. */
     public List<Difference> differences() {
         String whole = "block " + Long.toUnsignedString(block);
-        if (results.values().stream().anyMatch(Refused.class::isInstance)) {
+        if (someReleaseRefuses()) {
             return List.of(difference(OptionalInt.empty(), whole + " is", any -> "accepted"));
         }
         List<Difference> transactions = IntStream.range(0, ids.size())
