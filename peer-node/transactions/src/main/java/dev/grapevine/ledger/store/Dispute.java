@@ -29,7 +29,7 @@ public record Dispute(long block, List<ByteString> ids, SortedMap<FabricRules, R
     /** What the rules of a release make of a block. */
     public sealed interface Result {}
 
-    /** @param codes a byte for each transaction */
+    /** The block is committed, with a byte of {@code codes} for each transaction. */
     public record Committed(ByteString codes, ByteString commitHash) implements Result {}
 
     /** The channel ends before the block. */
