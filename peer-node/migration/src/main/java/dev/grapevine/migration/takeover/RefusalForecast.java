@@ -56,7 +56,11 @@ public final class RefusalForecast {
         this.definitions = goPeer.collectionHistory(channel);
     }
 
-    /** @param organisation the Go peer's. Without it, only the collections count of which the Go peer considers itself a member */
+    /**
+     * Returns the history's refusal, if there is one, and one for each collection.
+     *
+     * @param organisation the Go peer's. Without it, only the collections count of which the Go peer considers itself a member
+     */
     public static List<Refusal> of(GoPeerChains chains, ChannelId channel, Optional<MspId> organisation)
             throws IOException {
         GoPeerFolder goPeer = new GoPeerFolder(chains.root());
