@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Stores from which height on a ledger has applied which release's rules, so that a block gets the same codes whenever it is validated again.
- * The file lies beside the database, so it outlasts a rollback and a repair. Each line has a height and the name of the rules. Thread-safe.
+ * The file lies beside the database, so it outlasts a rollback and a repair. Each line has a height and the name of the rules. Any thread may read it, and one at a time may change it.
  */
 public final class RuleHistory {
     private static final String UNNAMED = "UNNAMED";
@@ -86,7 +86,7 @@ public final class RuleHistory {
     }
 
     /** Durably replaces the rules of all blocks from a height on. */
-    synchronized void apply(Optional<FabricRules> named, long height) throws IOException {
+    void apply(Optional<FabricRules> named, long height) throws IOException {
         NavigableMap<Long, Optional<FabricRules>> next = new TreeMap<>();
         // Blocks without a named release were validated under the original rules, and were not disputed.
         spans.headMap(height)
