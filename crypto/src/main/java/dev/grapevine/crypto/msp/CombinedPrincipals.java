@@ -2,10 +2,10 @@ package dev.grapevine.crypto.msp;
 
 import static dev.grapevine.proto.RefusedException.require;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.release.FabricRules.Change;
-import dev.grapevine.crypto.wire.GoProtobuf;
+import dev.grapevine.crypto.wire.Fields;
+import dev.grapevine.crypto.wire.MessageType;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
@@ -16,6 +16,7 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
 /** Takes combined principals apart, within the limits of a release. Older releases have none, so this class does not recurse. */
 public final class CombinedPrincipals {
     private static final String TOO_LARGE = "principal-too-large";
+    private static final MessageType COMBINED = MessageType.of(CombinedPrincipal.getDescriptor());
 
     private static final CombinedPrincipals UNLIMITED = new CombinedPrincipals(Integer.MAX_VALUE, Integer.MAX_VALUE);
     private static final CombinedPrincipals OF_CERTIFICATES = new CombinedPrincipals(8, 1024);
@@ -71,15 +72,20 @@ public final class CombinedPrincipals {
         return principal.getPrincipalClassification() == MSPPrincipal.Classification.COMBINED;
     }
 
+    /** The children share memory with their parent. A copy at each level would cost the square of the principal's size. */
     private static List<MSPPrincipal> children(MSPPrincipal combined) throws RefusedException {
-        try {
-            List<MSPPrincipal> children = GoProtobuf.parse(
-                            CombinedPrincipal.getDefaultInstance(), combined.getPrincipal())
-                    .getPrincipalsList();
-            require(!children.isEmpty(), "malformed-principal", "combines nothing");
-            return children;
-        } catch (InvalidProtocolBufferException e) {
-            throw Principals.malformed(e);
+        Fields fields = Fields.read(COMBINED, combined.getPrincipal());
+        if (fields == null) {
+            throw new RefusedException("malformed-principal", "a combined principal cannot be parsed");
         }
+        List<MSPPrincipal> children = fields.messages(
+                CombinedPrincipal.PRINCIPALS_FIELD_NUMBER,
+                child -> MSPPrincipal.newBuilder()
+                        .setPrincipalClassificationValue(
+                                (int) child.number(MSPPrincipal.PRINCIPAL_CLASSIFICATION_FIELD_NUMBER))
+                        .setPrincipal(child.bytes(MSPPrincipal.PRINCIPAL_FIELD_NUMBER))
+                        .build());
+        require(!children.isEmpty(), "malformed-principal", "combines nothing");
+        return children;
     }
 }
