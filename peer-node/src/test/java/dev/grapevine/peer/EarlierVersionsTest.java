@@ -193,6 +193,7 @@ class EarlierVersionsTest {
         "01b12758, false, 5602ddd8071280d0620e848464fcef1a53b9b0cbb971edba236a331c05f0f9e0",
         "01b12758, true, 5602ddd8071280d0620e848464fcef1a53b9b0cbb971edba236a331c05f0f9e0",
         "3b493863, true, b0a3de4cd6121ea2c9e146260f0391d30fc5a68efa999ee53de207fb0deb69b1",
+        "7518f620, true, a274d36ce7c85352db086f0456e286fd6fc5fe3ebd07b75f52c3a9cd1393d60e",
     })
     @Tag("full")
     void havePrunedLedgersAndBackups(String version, boolean fromBackup, String hash) throws Exception {
@@ -222,11 +223,14 @@ class EarlierVersionsTest {
     }
 
     /** The expected values are those that the release has printed into the recording's {@code answers}. */
-    @Test
-    void theLastReleaseOpensWholeAndGoesOn() throws Exception {
-        RecordedNetwork.unpack("releases/3b493863.zip", folder);
+    @ParameterizedTest
+    @CsvSource({"3b493863, 3.1.6", "7518f620, ''", "7518f620, 3.1.6"})
+    void theLastReleasesOpenWholeAndGoOn(String version, String fabric) throws Exception {
+        RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         ChannelId channel = new ChannelId("third");
-        PeerOptions options = options("node", "Org1MSP").with("ledger.state.stateDatabase", "CouchDB");
+        PeerOptions options = options("node", "Org1MSP")
+                .with("ledger.state.stateDatabase", "CouchDB")
+                .with("ledger.fabricRelease", fabric);
         try (resources;
                 OrdererServer orderer = startOrderer();
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
