@@ -54,6 +54,9 @@ final class TransientStore {
     /** With so many free bytes, the disk has room for any commit, flush and compaction. */
     private static final long AMPLE = 2L << 30;
 
+    /** Endorsements leave this multiple of their bytes free on a short disk. Each channel takes its part of what the others have left. */
+    private static final int RESERVE_FACTOR = 8;
+
     /** So many notes are read or removed at once. */
     private static final int PAGE = 1000;
 
@@ -186,15 +189,12 @@ final class TransientStore {
         return sender.equals(IMPORTED) ? "imported" : Hex.of(sender);
     }
 
-    /**
-     * Another peer may use half of what the other peers are not using, so there is always room for one more. Our own endorsements leave as much of
-     * a short disk free as the store takes, which is room for blocks and for rewriting the store's files.
-     */
+    /** Another peer may use half of what the other peers are not using, so there is always room for one more. */
     private boolean hasRoom(Note note) {
-        if (note.sender().equals(SELF)) {
-            return freeBytes.getAsLong() - note.charge() >= Math.min(AMPLE, all.get() + note.charge());
-        }
         long own = bytesOf(note.sender());
+        if (note.sender().equals(SELF)) {
+            return freeBytes.getAsLong() - note.charge() >= Math.min(AMPLE, RESERVE_FACTOR * (own + note.charge()));
+        }
         long others = all.get() - bytesOf(IMPORTED) - bytesOf(SELF) - own;
         return note.sender().equals(IMPORTED) || own + note.charge() <= Shares.limit(maxBytes, others);
     }

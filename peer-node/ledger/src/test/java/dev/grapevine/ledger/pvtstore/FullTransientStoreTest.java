@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -87,8 +88,8 @@ class FullTransientStoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10240, 5", "1000, 0", "3000000000, 20"})
-    void endorsementsLeaveHalfOfAShortDiskToTheBlocks(long disk, int accepted) {
+    @CsvSource({"46080, 5", "1000, 0", "3000000000, 20"})
+    void endorsementsLeaveMostOfAShortDiskToTheBlocks(long disk, int accepted) {
         List<Verdict<Boolean>> verdicts = new ArrayList<>();
         TransientStore store = new TransientStore(
                 HandmadeChannel.NAME,
@@ -105,6 +106,23 @@ class FullTransientStoreTest {
         assertThat(verdicts).filteredOn(Verdict::isAccepted).hasSize(accepted);
         assertThat(verdicts.subList(accepted, 20))
                 .allMatch(verdict -> verdict.rejection().detail().contains("the disk is running short"));
+    }
+
+    @Test
+    void aClientOfTenChannelsLeavesAQuarterOfAShortDiskToTheBlocks() {
+        long disk = 200 << 10;
+        AtomicLong free = new AtomicLong(disk);
+
+        for (int channels = 0; channels < 10; channels++) {
+            TransientStore store =
+                    new TransientStore(HandmadeChannel.NAME, channel.chain, 0, free::get, channel.meters);
+            while (store.add(writeSet("tx" + free), TransientStore.SELF, channel.now(), 1)
+                    .isAccepted()) {
+                free.addAndGet(-1024);
+            }
+        }
+
+        assertThat(free.get()).isBetween(disk / 4, disk / 2);
     }
 
     @Test
