@@ -33,7 +33,9 @@ public final class CopyProof {
     private final Function<CopySurvey.Task, CopySurvey> surveys;
 
     /** Reading a copy may take minutes, so scheduled erasures do not repeat it without a reason. */
-    private final Map<OldCopy, CopySurvey.Result> known = new ConcurrentHashMap<>();
+    private final Map<OldCopy, Reading> known = new ConcurrentHashMap<>();
+
+    private record Reading(Optional<OldCopy.Blocks> blocks, CopySurvey.Result result) {}
 
     /** The removed private data that a copy may hold. A later constant is more urgent. */
     public enum Removed {
@@ -94,7 +96,7 @@ public final class CopyProof {
     public Removed search(OldCopy copy, Purges purges) throws IOException {
         CopySurvey.Result result = recent(copy, purges.order()).orElse(null);
         if (result == null) {
-            result = survey(copy, false);
+            result = survey(copy, blocksOf(copy, purges.order()), false);
         }
         boolean hasPurges = purges.height() > 0;
         if (hasPurges && (result.isPartial() || copy.mayHidePurges(purges.height()))) {
@@ -109,14 +111,26 @@ public final class CopyProof {
 
     /** Imports all that it can, durably, and names what the deletion of the copy would then lose; empty if that is nothing. */
     public Optional<String> loss(OldCopy copy, Order order) throws IOException {
-        List<String> losses = new ArrayList<>(lackingBlocks(copy));
-        Optional<CopySurvey.Result> recent = recent(copy, order);
-        recent.ifPresent(result -> losses.addAll(result.losses()));
-        if (recent.isEmpty() || losses.isEmpty()) {
-            losses.addAll(survey(copy, losses.isEmpty() || order == Order.LOSS_ACCEPTED)
-                    .losses());
-            doubt().ifPresent(doubt -> losses.add("unchecked data, since the channel " + doubt));
+        Optional<String> knownLoss = knownLoss(copy, order);
+        if (knownLoss.isPresent()) {
+            return knownLoss;
         }
+        Optional<OldCopy.Blocks> blocks = copy.blocks();
+        List<String> losses = new ArrayList<>(blocks.map(this::lacking).orElse(List.of()));
+        losses.addAll(survey(copy, blocks, losses.isEmpty() || order == Order.LOSS_ACCEPTED).losses());
+        doubt().ifPresent(doubt -> losses.add("unchecked data, since the channel " + doubt));
+        return text(losses);
+    }
+
+    /** Names the loss that an earlier reading of the copy shows, if the order allows for that. It reads no file, so an empty result proves nothing. */
+    public Optional<String> knownLoss(OldCopy copy, Order order) {
+        List<String> losses = new ArrayList<>();
+        reading(copy, order).flatMap(Reading::blocks).map(this::lacking).ifPresent(losses::addAll);
+        recent(copy, order).map(CopySurvey.Result::losses).ifPresent(losses::addAll);
+        return text(losses);
+    }
+
+    private static Optional<String> text(List<String> losses) {
         return losses.isEmpty() ? Optional.empty() : Optional.of(String.join(" and ", losses));
     }
 
@@ -126,11 +140,7 @@ public final class CopyProof {
                 + "; 'grapevine ledger erase --accept-loss' accepts that";
     }
 
-    private List<String> lackingBlocks(OldCopy copy) throws IOException {
-        OldCopy.Blocks blocks = copy.blocks().orElse(null);
-        if (blocks == null) {
-            return List.of();
-        }
+    private List<String> lacking(OldCopy.Blocks blocks) {
         BlockStore chain = tables.chain;
         long start = chain.historyStart();
         long height = tables.state.savepoint().height();
@@ -162,15 +172,24 @@ public final class CopyProof {
                 .orElse(Long.MAX_VALUE);
     }
 
+    private Optional<Reading> reading(OldCopy copy, Order order) {
+        return Optional.ofNullable(known.get(copy)).filter(any -> order == Order.SCHEDULED);
+    }
+
+    private Optional<OldCopy.Blocks> blocksOf(OldCopy copy, Order order) throws IOException {
+        Optional<Reading> earlier = reading(copy, order);
+        return earlier.isPresent() ? earlier.get().blocks() : copy.blocks();
+    }
+
     private Optional<CopySurvey.Result> recent(OldCopy copy, Order order) {
-        return Optional.ofNullable(known.get(copy))
-                .filter(result -> order == Order.SCHEDULED
-                        && result.holds(purgedHeight(), tables.state.savepoint().height(), tables.counts.list()));
+        return reading(copy, order)
+                .map(Reading::result)
+                .filter(result -> result.holds(purgedHeight(), tables.state.savepoint().height(), tables.counts.list()));
     }
 
     /** A row that seems to be lacking may be imported from a later row, so the copy is then read again. */
-    private CopySurvey.Result survey(OldCopy copy, boolean precedesDeletion) throws IOException {
-        long height = copy.blocks().map(blocks -> blocks.last() + 1).orElse(0L);
+    private CopySurvey.Result survey(OldCopy copy, Optional<OldCopy.Blocks> blocks, boolean precedesDeletion) throws IOException {
+        long height = blocks.map(stored -> stored.last() + 1).orElse(0L);
         CopySurvey.Result result;
         long imported = 0;
         do {
@@ -190,7 +209,7 @@ public final class CopyProof {
                     imported);
             tables.tell(listener -> listener.listChanged());
         }
-        known.put(copy, result);
+        known.put(copy, new Reading(blocks, result));
         return result;
     }
 }

@@ -66,17 +66,26 @@ final class BlockFiles implements AutoCloseable {
 
     /** The blocks from a number on. Files that end before it are not read. */
     static BlockFiles open(Path folder, long from) throws IOException {
-        List<Path> files;
-        try (Stream<Path> all = Files.list(folder)) {
-            files = all.filter(file -> file.getFileName().toString().matches("blockfile_\\d+"))
-                    .sorted()
-                    .toList();
-        }
+        List<Path> files = in(folder);
         int first = 0;
         while (first + 1 < files.size() && firstNumber(files.get(first + 1)) <= from) {
             first++;
         }
         return new BlockFiles(files.subList(first, files.size()), from);
+    }
+
+    /** The blocks of one file, whatever has happened to the others. */
+    static BlockFiles of(Path file) {
+        return new BlockFiles(List.of(file), 0);
+    }
+
+    /** Lists the files in the order of their blocks. */
+    static List<Path> in(Path folder) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(file -> file.getFileName().toString().matches("blockfile_\\d+"))
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** The blocks from a number on, which is after the bookmark. Only the files that exist now are read, so each but the last is complete. */

@@ -6,6 +6,7 @@ import dev.grapevine.ledger.privatedata.OldCopy;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import org.hyperledger.fabric.protos.common.Block;
@@ -19,19 +20,21 @@ record GoPeerCopy(GoPeerFolder goPeer, ChannelId channel) implements OldCopy {
             return Optional.empty();
         }
         long first = goPeer.firstBlock(channel);
-        Optional<BlockHeader> last;
-        try {
-            last = lastFrom(Math.max(0, goPeer.height(channel) - 1));
-        } catch (InvalidProtocolBufferException damaged) {
-            last = Optional.empty();
+        // A damaged file does not hide the later ones.
+        for (Path file : goPeer.blockFiles(channel).reversed()) {
+            BlockHeader last = lastIn(file).orElse(null);
+            if (last != null) {
+                // If the first record is damaged, the blocks may begin anywhere.
+                return Optional.of(new Blocks(
+                        first <= last.getNumber() ? first : 0, last.getNumber(), Set.of(BlockHash.ofHeader(last))));
+            }
         }
-        return (last.isPresent() ? last : lastFrom(0))
-                .map(header -> new Blocks(first, header.getNumber(), Set.of(BlockHash.ofHeader(header))));
+        return Optional.empty();
     }
 
-    private Optional<BlockHeader> lastFrom(long number) throws IOException {
+    private static Optional<BlockHeader> lastIn(Path file) throws IOException {
         Optional<BlockHeader> last = Optional.empty();
-        try (BlockFiles blocks = goPeer.blocks(channel, number)) {
+        try (BlockFiles blocks = BlockFiles.of(file)) {
             while (true) {
                 try {
                     Optional<Block> next = blocks.next();

@@ -127,8 +127,10 @@ public final class GoPeerErasure implements OldCopies {
                 losses.add("channel " + other + ", which is not open");
             }
         }
+        // A scheduled erasure is repeated, so it reads nothing once it is known to fail.
+        proofs.forEach((other, proof) -> proof.knownLoss(new GoPeerCopy(goPeer, other), order)
+                .ifPresent(loss -> losses.add("in channel " + other + " " + loss)));
         for (var proof : proofs.entrySet()) {
-            // A scheduled erasure is repeated, and does not read on once it has failed.
             if (losses.isEmpty() || order != Order.SCHEDULED) {
                 proof.getValue()
                         .loss(new GoPeerCopy(goPeer, proof.getKey()), order)

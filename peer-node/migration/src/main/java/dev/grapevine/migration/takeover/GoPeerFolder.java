@@ -147,6 +147,10 @@ record GoPeerFolder(Path root) {
         return BlockFiles.open(chains().resolve(channel.name()), from);
     }
 
+    List<Path> blockFiles(ChannelId channel) throws IOException {
+        return BlockFiles.in(chains().resolve(channel.name()));
+    }
+
     /** The height of a channel's block files; only the last of them is read. */
     long height(ChannelId channel) throws IOException {
         return BlockFiles.height(chains().resolve(channel.name()));
