@@ -95,7 +95,7 @@ record PeerRepair(
         List<String> members = addresses.apply(channel);
         progress.announce(channel + " is closed during its repair; other channels go on");
         return channels.whileClosed(
-                channel, () -> Repairs.closed(options, ledgers, channel, request, members, progress));
+                channel, () -> Repairs.closed(options, ledgers, channel, request, members, false, progress));
     }
 
     private static void requireBlocks(RocksLedger ledger, Beginning beginning, Progress progress) throws IOException {

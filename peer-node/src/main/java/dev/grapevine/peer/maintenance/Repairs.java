@@ -49,8 +49,8 @@ public final class Repairs {
         stopped.lock().claim();
         LedgerDirectory ledgers = stopped.ledgers();
         return each(options, ledgers, request, channel -> {
-            RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), progress);
-            return finish(ledgers, channel, describe(channel, outcome));
+            RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), true, progress);
+            return report(ledgers, channel, describe(channel, outcome));
         });
     }
 
@@ -80,13 +80,19 @@ public final class Repairs {
                 .build();
     }
 
-    /** Repairs a ledger that is not open. {@code members} are addresses of peers to ask for blocks. */
+    /**
+     * Repairs a ledger that is not open.
+     *
+     * @param members addresses of peers to ask for blocks
+     * @param staysClosed false if the caller opens the ledger next, and then deletes the damaged files itself
+     */
     static RepairOutcome closed(
             LoadedOptions options,
             LedgerDirectory ledgers,
             ChannelId channel,
             RepairRequest request,
             List<String> members,
+            boolean staysClosed,
             Progress progress)
             throws IOException {
         Beginning beginning = beginning(options, ledgers, channel, request);
@@ -94,12 +100,15 @@ public final class Repairs {
         // The pool is not the peer's own, whose threads the other channels need.
         ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
-            RepairOutcome outcome = new LedgerRepair(
-                            channel, ledgers.database(channel), options.validation(workers), supply, archive)
-                    .run(beginning, Long.MAX_VALUE, progress);
+            LedgerRepair repair =
+                    new LedgerRepair(channel, ledgers.database(channel), options.validation(workers), supply, archive);
+            RepairOutcome outcome = repair.run(beginning, Long.MAX_VALUE, progress);
             if (outcome.rebuilt()) {
                 // The position of an interrupted check refers to the old files.
                 PeerVerification.order(options.nodeOptions().storage(), channel);
+            }
+            if (staysClosed) {
+                cleanUp(repair, outcome, progress);
             }
             return outcome;
         } finally {
@@ -160,14 +169,11 @@ public final class Repairs {
         return isWhole(ledger) && new AuditText(ledger.getPrivateState()).isComplete();
     }
 
-    /** Deletes the files that a repair of a stopped peer has just copied whole. It knows nothing about those of earlier repairs, which need their own proof. */
-    static RepairedLedger finish(LedgerDirectory ledgers, ChannelId channel, RepairedLedger.Builder ledger)
-            throws IOException {
-        Replacement replacement = Replacement.of(ledgers.database(channel));
-        if (ledger.getRebuilt() && replacement.replaced().size() == 1 && lacksNothing(ledger)) {
-            replacement.deleteReplaced();
+    /** Deletes the damaged files after the repair of a stopped peer, unless they have anything that the new ledger lacks. */
+    static void cleanUp(LedgerRepair repair, RepairOutcome outcome, Progress progress) throws IOException {
+        if (outcome.rebuilt() && lacksNothing(describe(repair.channel(), outcome))) {
+            repair.deleteReplaced(progress);
         }
-        return report(ledgers, channel, ledger);
     }
 
     /** Adds the damaged databases that stay, and logs the result. */

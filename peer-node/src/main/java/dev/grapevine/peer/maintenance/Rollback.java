@@ -114,13 +114,15 @@ public final class Rollback {
 
     /** Damaged files would outlast the operation, so it begins with a check, and with a repair that calls no other node. */
     private RepairOutcome repair(ChannelId channel, long neededHeight) throws IOException {
-        RepairOutcome outcome = new LedgerRepair(
-                        channel, ledgers.database(channel), stopped.repairing(), BlockSupply.NONE)
-                .run(Beginning.GENESIS, neededHeight, Progress.announcing(LOG::warn));
+        LedgerRepair repair =
+                new LedgerRepair(channel, ledgers.database(channel), stopped.repairing(), BlockSupply.NONE);
+        Progress progress = Progress.announcing(LOG::warn);
+        RepairOutcome outcome = repair.run(Beginning.GENESIS, neededHeight, progress);
         outcome.deviation()
                 .ifPresent(how -> LOG.warn("A repair has changed the results: channel={} reason={}", channel, how));
         new AuditText(outcome.privateData().audit()).logFaults(LOG, channel);
-        Repairs.finish(ledgers, channel, Repairs.describe(channel, outcome));
+        Repairs.cleanUp(repair, outcome, progress);
+        Repairs.report(ledgers, channel, Repairs.describe(channel, outcome));
         return outcome;
     }
 

@@ -28,7 +28,6 @@ import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.repair.LedgerRepair;
-import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.PreResetHeight;
@@ -279,9 +278,9 @@ final class LonePeer implements AutoCloseable {
             }
         }
         whileStopped(stopped -> {
-            RepairOutcome outcome = new LedgerRepair(NAME, database, SETTINGS, BlockSupply.NONE)
-                    .run(beginning, Long.MAX_VALUE, Progress.NONE);
-            return Repairs.finish(stopped.ledgers(), NAME, Repairs.describe(NAME, outcome));
+            LedgerRepair repair = new LedgerRepair(NAME, database, SETTINGS, BlockSupply.NONE);
+            Repairs.cleanUp(repair, repair.run(beginning, Long.MAX_VALUE, Progress.NONE), Progress.NONE);
+            return true;
         });
         start();
     }

@@ -6,11 +6,16 @@ import static dev.grapevine.peer.maintenance.PrivateChain.LASTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.privatedata.OldCopies.Order;
+import dev.grapevine.ledger.privatedata.OldCopy;
+import dev.grapevine.ledger.pvtstore.CopyProof;
 import dev.grapevine.peer.maintenance.PrivateChain.Entry;
 import dev.grapevine.proto.admin.ErasureStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,5 +142,68 @@ class OldCopiesTest {
 
         peer.commit(chain.write(LASTING, "bob"));
         assertErases(Order.REQUESTED);
+    }
+
+    @Test
+    void theRepairOfAStoppedPeerDeletesTheDamagedFilesOnlyWithTheProof() throws IOException {
+        peer.join();
+        Entry invalid = chain.writeInvalid("draft");
+        peer.commit(invalid);
+
+        peer.repair(false);
+
+        assertThat(peer.data.resolve("ledgers/handmade/replaced-1")).doesNotExist();
+        assertThat(peer.contents()).containsAll(invalid.values());
+    }
+
+    @Test
+    void theBlocksAfterADamagedBlockFileNeedTheProof() throws IOException {
+        chain.write(LASTING, "alice");
+        peer.takeOver();
+        peer.rejoin(true);
+        Path blocks = peer.data.resolve("ledgersData/chains/chains/handmade");
+        Files.move(blocks.resolve("blockfile_000000"), blocks.resolve("blockfile_000002"));
+        Files.createFile(blocks.resolve("blockfile_000000"));
+        Files.write(blocks.resolve("blockfile_000001"), new byte[] {-1});
+
+        peer.commit(chain.purge("alice"));
+
+        assertThat(peer.erase(Order.REQUESTED).getObstacle()).contains("blocks 0 to 2");
+    }
+
+    @Test
+    void aScheduledErasureDoesNotReadACopyAgainThatIsKnownToStay() throws IOException {
+        peer.join();
+        AtomicInteger readings = new AtomicInteger();
+        OldCopy longer = new OldCopy() {
+            @Override
+            public Optional<Blocks> blocks() {
+                readings.incrementAndGet();
+                return Optional.of(new Blocks(0, 9, Set.of(copyFromUtf8("hash"))));
+            }
+
+            @Override
+            public void read(Reader reader) {
+                readings.incrementAndGet();
+            }
+
+            @Override
+            public boolean mayHidePurges(long height) {
+                return true;
+            }
+
+            @Override
+            public boolean isWayBack() {
+                return false;
+            }
+        };
+        CopyProof proof = peer.privateData().copyProof();
+        assertThat(proof.loss(longer, Order.SCHEDULED)).contains("blocks 2 to 9");
+        readings.set(0);
+
+        peer.commit(chain.write(LASTING, "alice"));
+
+        assertThat(proof.loss(longer, Order.SCHEDULED)).contains("blocks 3 to 9");
+        assertThat(readings).hasValue(0);
     }
 }

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
@@ -37,6 +38,7 @@ final class PrivateChain {
     static final String LASTING = "lasting";
     static final String BRIEF = "brief";
     static final int BLOCKS_TO_LIVE = 2;
+    private static final List<SigningIdentity> MAJORITY = List.of(HandmadeChannel.PEER1, HandmadeChannel.PEER2);
 
     final List<Entry> entries = new ArrayList<>();
     private final HandmadeChannel channel = new HandmadeChannel();
@@ -68,6 +70,7 @@ final class PrivateChain {
                 channel.draft(
                         DefinitionChanges.LIFECYCLE,
                         DefinitionChanges.define("basic", 1, HandmadeChannel.MAJORITY.toByteString(), collections)),
+                MAJORITY,
                 "",
                 KVRWSet.getDefaultInstance());
     }
@@ -77,12 +80,21 @@ final class PrivateChain {
     }
 
     Entry write(String collection, String... keys) {
+        return write(MAJORITY, collection, keys);
+    }
+
+    /** The transaction lacks an endorsement. */
+    Entry writeInvalid(String key) {
+        return write(MAJORITY.subList(0, 1), LASTING, key);
+    }
+
+    private Entry write(List<SigningIdentity> endorsers, String collection, String... keys) {
         KVRWSet.Builder set = KVRWSet.newBuilder();
         for (String key : keys) {
             set.addWritesBuilder().setKey(key).setValue(copyFromUtf8("<secret " + values++ + ">"));
         }
         var changes = ChaincodeChanges.of("basic").writePrivate(collection, set.build());
-        return add(channel.draft("basic", changes), collection, set.build());
+        return add(channel.draft("basic", changes), endorsers, collection, set.build());
     }
 
     Entry purge(String key) {
@@ -91,12 +103,11 @@ final class PrivateChain {
                 .build();
         ChaincodeChanges changes = ChaincodeChanges.of("basic").writePrivate(LASTING, set);
         changes.hashes(LASTING).getHashedWritesBuilder(0).setIsPurge(true);
-        return add(channel.draft("basic", changes), LASTING, set);
+        return add(channel.draft("basic", changes), MAJORITY, LASTING, set);
     }
 
-    private Entry add(TransactionDraft draft, String collection, KVRWSet set) {
-        ByteString transaction = draft.endorsedBy(List.of(HandmadeChannel.PEER1, HandmadeChannel.PEER2))
-                .toByteString();
+    private Entry add(TransactionDraft draft, List<SigningIdentity> endorsers, String collection, KVRWSet set) {
+        ByteString transaction = draft.endorsedBy(endorsers).toByteString();
         Block block = Block.newBuilder()
                 .setHeader(BlockHeader.newBuilder()
                         .setNumber(height())

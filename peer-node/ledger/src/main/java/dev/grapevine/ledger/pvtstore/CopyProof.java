@@ -6,6 +6,7 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.OldCopies.Order;
 import dev.grapevine.ledger.privatedata.OldCopies.Purges;
 import dev.grapevine.ledger.privatedata.OldCopy;
+import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.pvtstore.rows.CollectionVersions;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.rocks.Table;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,15 @@ public final class CopyProof {
     CopyProof(PrivateTables tables, Function<CopySurvey.Task, CopySurvey> surveys) {
         this.tables = tables;
         this.surveys = surveys;
+    }
+
+    /** Returns the proof of a ledger that no peer has open, and whose blocks are validated. */
+    public static CopyProof ofClosed(PrivateTables tables, CurrentState now) {
+        PrivateIntake intake =
+                new PrivateIntake(tables, () -> now, tables.chain::height, new MissingScan(tables, () -> now));
+        Predicate<PrivateWriteSet> pushes =
+                set -> intake.push(set, TransientStore.IMPORTED, true).isAccepted();
+        return new CopyProof(tables, task -> new CopySurvey(tables, now, intake, pushes, task));
     }
 
     /** Says why the ledger cannot be compared with a copy now. */
@@ -117,7 +128,8 @@ public final class CopyProof {
         }
         Optional<OldCopy.Blocks> blocks = copy.blocks();
         List<String> losses = new ArrayList<>(blocks.map(this::lacking).orElse(List.of()));
-        losses.addAll(survey(copy, blocks, losses.isEmpty() || order == Order.LOSS_ACCEPTED).losses());
+        losses.addAll(survey(copy, blocks, losses.isEmpty() || order == Order.LOSS_ACCEPTED)
+                .losses());
         doubt().ifPresent(doubt -> losses.add("unchecked data, since the channel " + doubt));
         return text(losses);
     }
@@ -184,11 +196,13 @@ public final class CopyProof {
     private Optional<CopySurvey.Result> recent(OldCopy copy, Order order) {
         return reading(copy, order)
                 .map(Reading::result)
-                .filter(result -> result.holds(purgedHeight(), tables.state.savepoint().height(), tables.counts.list()));
+                .filter(result ->
+                        result.holds(purgedHeight(), tables.state.savepoint().height(), tables.counts.list()));
     }
 
     /** A row that seems to be lacking may be imported from a later row, so the copy is then read again. */
-    private CopySurvey.Result survey(OldCopy copy, Optional<OldCopy.Blocks> blocks, boolean precedesDeletion) throws IOException {
+    private CopySurvey.Result survey(OldCopy copy, Optional<OldCopy.Blocks> blocks, boolean precedesDeletion)
+            throws IOException {
         long height = blocks.map(stored -> stored.last() + 1).orElse(0L);
         CopySurvey.Result result;
         long imported = 0;

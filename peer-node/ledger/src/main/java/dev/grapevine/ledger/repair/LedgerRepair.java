@@ -17,6 +17,7 @@ import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.OfflineValidation;
 import dev.grapevine.ledger.commit.RuleHistory;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.pvtstore.CopyProof;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
 import dev.grapevine.ledger.pvtstore.ValueAudit;
@@ -111,6 +112,17 @@ public record LedgerRepair(
             return hasAllPushes ? outcome.withWholeTransientStore() : outcome;
         } finally {
             replacement().finish();
+        }
+    }
+
+    /** Deletes the damaged databases of which the repaired ledger lacks nothing, by their {@link CopyProof}. */
+    public void deleteReplaced(Progress progress) throws IOException {
+        try (BlockStore store = BlockStore.open(channel, database);
+                OfflineValidation validation =
+                        new OfflineValidation(channel, store, settings, RuleHistory.of(database), archive)) {
+            CurrentState state = validation.run(progress);
+            SetAsideLedgers.deleteRepaired(
+                    channel, replacement(), CopyProof.ofClosed(validation.privateTables(), state));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.repair;
 
+import dev.grapevine.base.Printable;
 import dev.grapevine.base.files.FileLookup;
-import dev.grapevine.base.files.PrivateFiles;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.OldCopies.Order;
@@ -63,7 +63,7 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
                 removed = removed.or(proof.search(copy, purges));
             }
             Optional<String> loss =
-                    removed == Removed.NOTHING ? Optional.empty() : delete(directory, proof, purges.order());
+                    removed == Removed.NOTHING ? Optional.empty() : delete(channel, directory, proof, purges.order());
             return loss.isPresent()
                     ? Remaining.because(CopyProof.obstacle(directory, removed, loss.get()), removed.isPurged())
                     : Remaining.NOTHING;
@@ -74,18 +74,26 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
 
     /** Deletes those of the databases that repairs have replaced of which the open ledger lacks nothing. */
     public void deleteRepaired(RocksLedger open) throws IOException {
-        CopyProof proof = open.privateData().orElseThrow().copyProof();
+        deleteRepaired(channel, repairs(), open.privateData().orElseThrow().copyProof());
+    }
+
+    static void deleteRepaired(ChannelId channel, Replacement repairs, CopyProof proof) throws IOException {
         Replacement.DELETING.lock();
         try {
-            for (Path directory : repaired()) {
-                if (proof.doubt().isEmpty()) {
-                    delete(directory, proof, Order.REQUESTED)
-                            .ifPresent(loss -> LOG.warn(
-                                    "Keeping a replaced ledger: channel={} directory={} onlyCopyOf={}",
-                                    channel,
-                                    directory,
-                                    loss));
+            for (Path directory : repairs.replaced()) {
+                Optional<String> reason;
+                try {
+                    reason = proof.doubt().map(doubt -> "the channel " + doubt);
+                    if (reason.isEmpty()) {
+                        reason = delete(channel, directory, proof, Order.REQUESTED)
+                                .map(loss -> "only it has " + loss);
+                    }
+                } catch (IOException e) {
+                    // The repair has succeeded, and its result lists the directory.
+                    reason = Optional.of(Printable.reason(e));
                 }
+                reason.ifPresent(text -> LOG.warn(
+                        "Keeping a replaced ledger: channel={} directory={} reason={}", channel, directory, text));
             }
         } finally {
             Replacement.DELETING.unlock();
@@ -93,7 +101,8 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
     }
 
     /** Returns the loss for which the directory stays. */
-    private Optional<String> delete(Path directory, CopyProof proof, Order order) throws IOException {
+    private static Optional<String> delete(ChannelId channel, Path directory, CopyProof proof, Order order)
+            throws IOException {
         List<String> losses = new ArrayList<>();
         for (OldCopy copy : databasesIn(directory)) {
             proof.loss(copy, order).ifPresent(losses::add);
@@ -101,8 +110,7 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
         if (!losses.isEmpty() && order != Order.LOSS_ACCEPTED) {
             return Optional.of(String.join(" and ", losses));
         }
-        PrivateFiles.deleteTree(directory);
-        ChannelFolders.sync(directory.toAbsolutePath().resolveSibling(""));
+        Replacement.delete(directory);
         LOG.info("Deleted a replaced ledger: channel={} directory={} acceptedLosses={}", channel, directory, losses);
         return Optional.empty();
     }
@@ -121,12 +129,12 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
         return databases.isEmpty() ? List.of(new ReplacedDatabase(directory, directory)) : databases;
     }
 
-    private List<Path> repaired() throws IOException {
-        return Replacement.of(LedgerFile.DATABASE.in(data, channel)).replaced();
+    private Replacement repairs() {
+        return Replacement.of(LedgerFile.DATABASE.in(data, channel));
     }
 
     private List<Path> replaced() throws IOException {
-        List<Path> replaced = new ArrayList<>(repaired());
+        List<Path> replaced = new ArrayList<>(repairs().replaced());
         for (Path aside : InPlaceRestore.allAside(data)) {
             // On a volume of their own, the ledgers are set aside there, without the level "ledgers".
             boolean isAmongLedgers = !data.resolve(aside.getFileName()).equals(aside);

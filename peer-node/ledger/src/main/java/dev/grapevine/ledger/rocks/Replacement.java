@@ -96,15 +96,9 @@ public record Replacement(Path directory) {
         }
     }
 
-    public void deleteReplaced() throws IOException {
-        DELETING.lock();
-        try {
-            for (Path old : replaced()) {
-                PrivateFiles.deleteTree(old);
-                ChannelFolders.sync(directory);
-            }
-        } finally {
-            DELETING.unlock();
-        }
+    /** Deletes a database that was set aside, durably. The caller holds {@link #DELETING}. */
+    public static void delete(Path replaced) throws IOException {
+        PrivateFiles.deleteTree(replaced);
+        ChannelFolders.sync(replaced.toAbsolutePath().resolveSibling(""));
     }
 }

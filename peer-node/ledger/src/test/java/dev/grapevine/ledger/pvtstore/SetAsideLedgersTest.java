@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
-import dev.grapevine.ledger.rocks.Replacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ class SetAsideLedgersTest {
                 CompletableFuture<Void> begun = new CompletableFuture<>();
                 Future<Path> repair = thread.submit(() -> {
                     begun.complete(null);
-                    new Replacement(folder).deleteReplaced();
+                    new SetAsideLedgers(ledger.data(), NAME).deleteRepaired(open);
                     return replaced;
                 });
                 begun.join();

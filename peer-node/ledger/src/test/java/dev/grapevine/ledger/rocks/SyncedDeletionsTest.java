@@ -25,9 +25,8 @@ class SyncedDeletionsTest {
 
     @Test
     void aReplacedDatabaseStaysDeleted() throws Exception {
-        Files.createDirectory(channel.resolve("replaced-1"));
+        Path replaced = Files.createDirectory(channel.resolve("replaced-1"));
 
-        assertThat(Syncs.during(channel, new Replacement(channel)::deleteReplaced))
-                .containsExactly("");
+        assertThat(Syncs.during(channel, () -> Replacement.delete(replaced))).containsExactly("");
     }
 }
