@@ -23,6 +23,9 @@ final class DialSchedule {
     /** Orderers that run and are unavailable for longer than this are not holding an election, so frequent dials would only load them. */
     private static final Duration LONGEST_ELECTION = Duration.ofSeconds(30);
 
+    /** They may also have lost their quorum for a while, so the wait is only this fraction of the further time. */
+    private static final int PARTS_OF_OUTAGE = 5;
+
     private static final double GROWTH = 1.2;
 
     /**
@@ -35,6 +38,7 @@ final class DialSchedule {
     private final Backoff backoff;
     private @Nullable Long refusedSince;
     private @Nullable Long respondingSince;
+    private Duration respondingFor = Duration.ZERO;
     private int refusalsReported;
     private int failures;
     private int responsesInARow;
@@ -89,11 +93,11 @@ final class DialSchedule {
         if (failures++ == 0) {
             failingSince = now;
         }
-        boolean isUnavailable = failure.kind() == Failure.Kind.UNAVAILABLE;
-        long since = Objects.requireNonNullElse(respondingSince, now);
-        respondingSince = failure.isResponse() || isUnavailable ? since : null;
-        boolean isDecision = failure.isResponse() || (isUnavailable && now - since >= LONGEST_ELECTION.toNanos());
-        responsesInARow = isDecision ? responsesInARow + 1 : 0;
+        responsesInARow = failure.isResponse() ? responsesInARow + 1 : 0;
+        boolean runs = failure.isResponse() || failure.kind() == Failure.Kind.UNAVAILABLE;
+        long since = runs ? Objects.requireNonNullElse(respondingSince, now) : now;
+        respondingSince = runs ? since : null;
+        respondingFor = Duration.ofNanos(now - since);
     }
 
     /** Whether several attempts have failed, and the last one has not even reached an orderer. */
@@ -108,9 +112,14 @@ final class DialSchedule {
      */
     Duration nextWait(RandomGenerator random, int orderers, Duration age) {
         int dials = Math.max(1, orderers);
-        Duration ceiling = urgent && responsesInARow < dials ? ROUND.dividedBy(dials) : LONGEST_WAIT;
+        Duration ceiling = urgent && responsesInARow < dials ? urgentWait(dials) : LONGEST_WAIT;
         Duration limit = Collections.max(List.of(ceiling.minus(age), backoff.first()));
         return Collections.min(List.of(backoff.after(failures, random), limit));
+    }
+
+    private Duration urgentWait(int dials) {
+        Duration sparing = respondingFor.minus(LONGEST_ELECTION).dividedBy(PARTS_OF_OUTAGE);
+        return Duration.ofNanos(Math.clamp(sparing.toNanos(), ROUND.toNanos() / dials, LONGEST_WAIT.toNanos()));
     }
 
     /** Failures since the last success. */

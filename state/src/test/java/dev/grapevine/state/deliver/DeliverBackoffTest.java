@@ -10,6 +10,7 @@ import java.util.List;
 import org.hyperledger.fabric.protos.common.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No backoff keeps a peer away from an orderer that works. */
@@ -118,6 +119,17 @@ class DeliverBackoffTest extends DeliverFixture {
         });
 
         assertThat(changes).containsExactly(true, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"35, 2", "45, 4", "60, 7", "120, 19"})
+    void aLongElectionDelaysTheNextDialOnlyByAPartOfItsLength(int seconds, int longestDelay) {
+        client.setUrgent(true);
+        everyOrderer(stream -> stream.tell(listener -> listener.onStatus(Status.SERVICE_UNAVAILABLE)));
+        client.start();
+        runFor(seconds);
+
+        assertThat(dialsIn(longestDelay)).isPositive();
     }
 
     @Test
