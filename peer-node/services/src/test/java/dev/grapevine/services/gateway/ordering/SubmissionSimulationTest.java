@@ -187,6 +187,23 @@ class SubmissionSimulationTest {
     }
 
     @Test
+    void aBurstWaitsForSlowOrderersWithoutSendingThemStreamAfterStream() {
+        VirtualClock.forSeeds(SEEDS / 2, clock -> {
+            VirtualOrganisation world = organisation(clock, 0);
+            world.orderers.forEach(orderer -> clock.in(FAULT, () -> world.readSlowly(orderer, 3000)));
+            int beyondLimit = 30;
+            for (int count = 0; count < VirtualOrganisation.UNREAD_STREAMS + beyondLimit; count++) {
+                world.submitAt(3 * FAULT, 0, false);
+            }
+
+            runAndCheck(clock, world);
+
+            world.fates.forEach(SubmissionSimulationTest::assertSucceeded);
+            assertThat(world.refusedStreams).isLessThanOrEqualTo(beyondLimit * world.orderers.size());
+        });
+    }
+
+    @Test
     void aSubmitThatNoOrdererEverAdmitsFailsInTime() {
         VirtualClock.forSeeds(SEEDS / 4, clock -> {
             VirtualOrganisation world = organisation(clock, 0);

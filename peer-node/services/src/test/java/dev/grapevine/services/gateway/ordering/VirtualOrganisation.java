@@ -45,6 +45,9 @@ final class VirtualOrganisation {
         ADMITS_NO_STREAM
     }
 
+    /** Fabric's default limit of the streams whose transaction an orderer has yet to read. */
+    static final int UNREAD_STREAMS = 64;
+
     /** A copy that an orderer has accepted. */
     record Copy(String sender, String orderer) {}
 
@@ -80,6 +83,7 @@ final class VirtualOrganisation {
     final Map<String, Mood> moods = new HashMap<>();
     final List<Fate> fates = new ArrayList<>();
     final OrderingService service;
+    int refusedStreams;
     private final VirtualClock clock;
     private final Ordering gateway;
 
@@ -108,6 +112,30 @@ final class VirtualOrganisation {
         return fates.get(Integer.parseInt(transaction.getPayload().toStringUtf8()));
     }
 
+    /** Makes an orderer take some time to read each transaction, and refuse the streams beyond its limit meanwhile. */
+    void readSlowly(String orderer, int millis) {
+        int[] unread = {0};
+        network.add(orderer, (from, request) -> {
+            if (unread[0] == UNREAD_STREAMS) {
+                return refuseStream();
+            }
+            unread[0]++;
+            CompletableFuture<Boolean> read = new CompletableFuture<>();
+            clock.in(millis, () -> read.complete(true));
+            return read.thenCompose(done -> {
+                unread[0]--;
+                return order(new Copy(from, orderer), fateOf((Envelope) request));
+            });
+        });
+    }
+
+    private CompletableFuture<BroadcastResponse> refuseStream() {
+        refusedStreams++;
+        return CompletableFuture.failedFuture(Status.RESOURCE_EXHAUSTED
+                .withDescription(OrderingFixture.CROWDED)
+                .asRuntimeException());
+    }
+
     private CompletableFuture<BroadcastResponse> order(Copy copy, Fate fate) {
         Mood mood = moods.getOrDefault(copy.orderer(), Mood.ACCEPTS);
         boolean isKnown = service.needsQuorum()
@@ -124,10 +152,7 @@ final class VirtualOrganisation {
             case HAS_NO_LEADER -> respond(503, "no leader");
             case ACCEPTS_SILENTLY, IGNORES -> new CompletableFuture<>();
             case ACCEPTS_AND_BREAKS -> refuse(Code.UNAVAILABLE);
-            case ADMITS_NO_STREAM ->
-                CompletableFuture.failedFuture(Status.RESOURCE_EXHAUSTED
-                        .withDescription(OrderingFixture.CROWDED)
-                        .asRuntimeException());
+            case ADMITS_NO_STREAM -> refuseStream();
         };
     }
 
