@@ -90,6 +90,8 @@ class ThreadRulesTest {
                 Doctor.askAnchors Doctor.bootstrapPeers Doctor.examine ExternalEndpointWatch.resolve HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread or a command's, while a ledger is checked, pruned, erased or repaired:
                 ArchiveAccess.await DeliveredBlocks.ask Erasures.erase LoopReports.addressesOfPeers Pace.read PeerRepair.awaitTheRest
+            The import from an old copy waits for the thread of pushes, which waits only for the disk and always responds:
+                ChannelPrivateData.importPush
             They run on a control thread, for one build or launch of a chaincode:
                 BuildThreads.compile BuildThreads.conclude BuilderProcess.await
                 BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait
