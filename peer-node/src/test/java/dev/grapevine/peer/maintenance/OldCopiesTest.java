@@ -100,6 +100,27 @@ class OldCopiesTest {
     }
 
     @Test
+    void theImportDoesNotWaitForTheErasureOfTheLedgersOwnFiles() throws IOException {
+        peer.join();
+        peer.endorse(chain.write(LASTING, "customer"));
+        chain.entries.removeLast();
+        peer.commit(chain.purge("customer"));
+        long backup = peer.backUp();
+        Entry later = chain.write(LASTING, "later");
+        peer.commit(later);
+        peer.restore(backup, false);
+        peer.endorse(chain.write(LASTING, "another"));
+        chain.entries.removeLast();
+        peer.commit(chain.purge("another"));
+
+        ErasureStatus status = peer.erase(Order.SCHEDULED);
+
+        assertThat(status.getObstacle()).contains("uncommitted write sets name purged keys");
+        assertThat(status.getErasedHeight()).isLessThan(status.getPurgedHeight());
+        assertThat(read(later, "later")).contains(later.values().getFirst());
+    }
+
+    @Test
     void anUncommittedWriteSetOutlastsItsLedger() throws IOException {
         peer.join();
         long backup = peer.backUp();

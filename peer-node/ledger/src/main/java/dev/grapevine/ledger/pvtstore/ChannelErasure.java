@@ -54,6 +54,11 @@ public final class ChannelErasure {
         return remaining;
     }
 
+    /** Whether only an old copy keeps the purges from being erased, so that another attempt rewrites no files. */
+    boolean awaitsCopy() {
+        return obstacleInDatabase.isEmpty() && remaining.hasPurged();
+    }
+
     /** Erases now, also the expired data that is not due yet. The future never completes if the ledger is closed before the erasure begins. */
     public CompletableFuture<ErasureStatus> request() {
         return request(Order.REQUESTED);
@@ -79,12 +84,14 @@ public final class ChannelErasure {
         long height = tables.state.savepoint().height();
         boolean isOrdered = files.orderWhatIsDue(order != Order.SCHEDULED);
         obstacleInDatabase = isOrdered ? files.rewrite() : Optional.empty();
+        // Reads may need the private data of a copy, so its import does not wait for the database's files.
+        boolean isErased = eraseCopies(before, order);
         if (obstacleInDatabase.isPresent()) {
             LOG.info(
                     "Erasure of private data is repeated in an hour: channel={} reason={}",
                     tables.channel,
                     obstacleInDatabase.get());
-        } else if (eraseCopies(before, order) && (isOrdered || !before.isErased())) {
+        } else if (isErased && (isOrdered || !before.isErased())) {
             tables.erasures.increment();
             LOG.info("Erasure of private data completed: channel={} height={}", tables.channel, height);
         }
@@ -109,7 +116,7 @@ public final class ChannelErasure {
             remaining = Remaining.because(
                     "old files cannot be read or deleted: " + Printable.reason(e), before.purged() > 0);
         }
-        boolean isErased = !remaining.hasPurged();
+        boolean isErased = !remaining.hasPurged() && (obstacleInDatabase.isEmpty() || before.isErased());
         if (before.purged() > 0 && isErased != before.isErased()) {
             long erased = isErased ? before.purged() : 0;
             Runnable sync = tables.chain.laterSync();

@@ -131,7 +131,7 @@ final class Erasure implements AutoCloseable {
             return Optional.of(
                     isCancelled ? "the ledger is being closed" : "a reader has held an earlier state for a minute");
         }
-        // The transient store has a size limit, and the files of the indexes must not be split.
+        // The transient store is normally small, and the files of the indexes must not be split.
         compaction.rewrite(Table.TRANSIENT, Table.PRIVATE_INDEXES);
         erase(Table.PRIVATE_SETS, SETS, start);
         erase(Table.PRIVATE_KEYS, KEYS, start);

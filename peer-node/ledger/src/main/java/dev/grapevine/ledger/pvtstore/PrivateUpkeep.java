@@ -67,7 +67,7 @@ final class PrivateUpkeep implements AutoCloseable {
             watchLedger();
             return;
         }
-        retries = purges.remaining().hasPurged() ? retries + 1 : 0;
+        retries = purges.awaitsCopy() ? retries + 1 : 0;
         Duration pause = RETRY.after(retries);
         if (retries > 0 && pause.compareTo(PERIOD) < 0) {
             later(pause, this::erase);
