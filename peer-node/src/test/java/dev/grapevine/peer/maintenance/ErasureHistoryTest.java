@@ -118,9 +118,8 @@ class ErasureHistoryTest {
             case RESTORE -> peer.restore(backups.get(random.nextInt(backups.size())), variant);
             case ROLLBACK -> rollBack(variant);
             case REJOIN -> {
-                // An unjoin deletes the channel's directory.
-                held = peer.contentsOfOthers();
-                peer.rejoin(variant);
+                // An unjoin deletes the channel's directory. Until the stop, an erasure may delete a copy of that.
+                peer.rejoin(variant, others -> held = others);
             }
             case REPAIR -> peer.repair(variant || !peer.hasGenesis());
             case KILL -> peer.kill(Duration.ofMillis(random.nextInt(30)));

@@ -57,6 +57,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -253,8 +254,14 @@ final class LonePeer implements AutoCloseable {
     }
 
     void rejoin(boolean fromSnapshot) throws IOException {
+        rejoin(fromSnapshot, others -> {});
+    }
+
+    /** @param beforeUnjoin gets the {@link #contentsOfOthers} of the stopped peer */
+    void rejoin(boolean fromSnapshot, Consumer<Set<String>> beforeUnjoin) throws IOException {
         Optional<Path> snapshot = fromSnapshot ? Optional.of(snapshot()) : Optional.empty();
         stop();
+        beforeUnjoin.accept(contentsOfOthers());
         whileStopped(stopped -> {
             stopped.unjoin(NAME.name());
             if (snapshot.isPresent()) {
