@@ -194,7 +194,9 @@ public final class ChannelRules {
         }
         BooleanSupplier byMember = signatures.isByMember(submission, batch);
         Supplier<Optional<Reason>> ofEnvelope = fault(parsed.envelopeFault(), parsed.flaw());
-        return () -> byMember.getAsBoolean() ? ofEnvelope.get() : Optional.of(signatures.whyNotByMember(submission));
+        return () -> byMember.getAsBoolean()
+                ? ofEnvelope.get()
+                : signatures.whyUndecidable(submission).or(() -> Optional.of(signatures.whyNotByMember(submission)));
     }
 
     private static Supplier<Optional<Reason>> fault(TxValidationCode code, String text) {
@@ -203,22 +205,17 @@ public final class ChannelRules {
 
     private Supplier<ExaminedTransaction> examined(
             ParsedTransaction parsed, @Nullable Reason fault, SignatureBatch batch) {
-        boolean depends = dependsOnRelease(parsed);
+        SignedData submission = parsed.submission();
+        boolean ofCreator = submission != null && signatures.dependsOnRelease(submission);
         if (fault != null) {
-            return () -> new ExaminedTransaction(parsed.id(), fault, null, null, List.of(), depends);
+            return () -> new ExaminedTransaction(parsed.id(), fault, null, null, List.of(), ofCreator);
         }
         Invocation invocation = parsed.invocation();
-        Supplier<List<Signer>> endorsers = invocation != null && invocation.fault() == null
-                ? signatures.signers(invocation.endorsements(), batch)
-                : List::of;
+        List<SignedData> endorsements =
+                invocation != null && invocation.fault() == null ? invocation.endorsements() : List.of();
+        Supplier<List<Signer>> endorsers = signatures.signers(endorsements, batch);
+        boolean depends = ofCreator || endorsements.stream().anyMatch(signatures::dependsOnRelease);
         return () -> new ExaminedTransaction(
                 parsed.id(), null, parsed.configuration(), invocation, endorsers.get(), depends);
-    }
-
-    private boolean dependsOnRelease(ParsedTransaction parsed) {
-        SignedData submission = parsed.submission();
-        Invocation invocation = parsed.invocation();
-        return (submission != null && signatures.dependsOnRelease(submission))
-                || (invocation != null && invocation.endorsements().stream().anyMatch(signatures::dependsOnRelease));
     }
 }

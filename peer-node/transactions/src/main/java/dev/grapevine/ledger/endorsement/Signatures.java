@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.base.cache.CacheBudget;
 import dev.grapevine.base.cache.DigestCache;
 import dev.grapevine.crypto.config.Msps;
-import dev.grapevine.crypto.msp.ForeignIdentity;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
@@ -103,15 +102,16 @@ public final class Signatures {
                 : known(signed.identity()).dependsOnRelease();
     }
 
-    /**
-     * Explains why a signature is not {@linkplain #isByMember by a member}. The code is NOT_VALIDATED if the MSP has a foreign issuer, because a
-     * Go peer may accept the signature.
-     */
+    /** Returns a reason with the code NOT_VALIDATED if the creator's MSP has a foreign issuer, because a Go peer may accept the signature. */
+    public Optional<Reason> whyUndecidable(SignedData signed) {
+        return msps.foreign(signed.identity())
+                .filter(foreign -> !signed.signature().isEmpty())
+                .map(foreign ->
+                        new Reason(TxValidationCode.NOT_VALIDATED, SignerText.undecidable("a creator", foreign)));
+    }
+
+    /** Explains why a signature is not {@linkplain #isByMember by a member}. */
     public Reason whyNotByMember(SignedData signed) {
-        Optional<ForeignIdentity> foreign = msps.foreign(signed.identity());
-        if (foreign.isPresent() && !signed.signature().isEmpty()) {
-            return new Reason(TxValidationCode.NOT_VALIDATED, SignerText.undecidable("a creator", foreign.get()));
-        }
         return Wording.guarded(
                 TxValidationCode.BAD_CREATOR_SIGNATURE,
                 () -> signer(signed.identity())
