@@ -86,9 +86,9 @@ class IdemixCallersTest {
     @Test
     void failuresAreBoundedAndDoNotLockKnownMembersOut() {
         SignedData member = signed(MEMBER);
-        // Go ignores the epoch, so another epoch makes a valid proof that no cache has.
+        // Go ignores an unknown field, so it makes a valid proof that no cache has.
         SignedData newcomer = signed(
-                MEMBER.with(IdemixClient.PROOF, MEMBER.field(IdemixClient.PROOF).concat(ByteString.fromHex("800107"))));
+                MEMBER.with(IdemixClient.PROOF, MEMBER.field(IdemixClient.PROOF).concat(ByteString.fromHex("f00607"))));
         for (int attempt = 0; attempt <= IdemixCallers.BURST; attempt++) {
             assertThat(reason(member)).isEqualTo("admitted");
         }

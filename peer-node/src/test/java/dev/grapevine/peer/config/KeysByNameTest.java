@@ -93,6 +93,10 @@ class KeysByNameTest {
     }
 
     private static String another(Object value) {
+        if (value.equals(Integer.MAX_VALUE)) {
+            // That is how a limit of 0 is read.
+            return "2500";
+        }
         if (value instanceof Number number) {
             return Long.toString(number.longValue() + 1);
         }

@@ -107,8 +107,9 @@ public final class BlockValidator {
         Optional<FabricRules> named = releases.apply(block.number());
         Verdict<ChannelRules> wanted = wantedRules();
         if (named.isPresent() && !wanted.isAccepted()) {
-            throw new UndecidableException("the channel's configuration is refused under the rules of Fabric "
-                    + named.get() + ": " + wanted.rejection());
+            throw new UndecidableException(
+                    "the channel's configuration is refused under the rules of Fabric " + named.get() + ": "
+                            + wanted.rejection() + ". Check that the named release is the one that the Go peers run");
         }
         ExaminedBlock examined = block.rules() == rules ? block : rules.examine(block.block());
         Decision decision = new BlockTrial(store, database, examined).decide(definitions, policies);
