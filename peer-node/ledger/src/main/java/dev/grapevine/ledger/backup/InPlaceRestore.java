@@ -215,18 +215,21 @@ public record InPlaceRestore(Restore restore, Path data) {
     /** Has the blocks without codes in the backup validated under the rules that the replaced ledger gave them. */
     private void keepLaterRules(ChannelId channel) throws IOException {
         Path kept = LedgerFile.DATABASE.in(formerHeights().resolve(channel.name()));
+        Path restored = LedgerFile.DATABASE.in(staged(), channel);
         RuleHistory replaced;
+        RuleHistory ofBackup;
         try {
+            ofBackup = RuleHistory.of(restored);
             replaced = RuleHistory.of(LedgerFile.DATABASE.in(data, channel));
         } catch (IOException damaged) {
+            // The restored ledger has the backup's history, if only in its database.
             return;
         }
         DurableDirectories.create(formerHeights().resolve(channel.name()));
         RuleHistory.of(kept).continueWith(replaced, 0);
-        Path restored = LedgerFile.DATABASE.in(staged(), channel);
         long judged =
                 ClosedHeight.judged(restored).orElse(restore.backup().heights().getOrDefault(channel, 0L));
-        RuleHistory.of(restored).continueWith(RuleHistory.of(kept), judged);
+        ofBackup.continueWith(RuleHistory.of(kept), judged);
     }
 
     private Result exchange(List<VerifiedLedger> audits) throws IOException {

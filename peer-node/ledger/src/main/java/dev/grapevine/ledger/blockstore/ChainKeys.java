@@ -31,6 +31,9 @@ public final class ChainKeys {
     /** Exists while the indexes may still name blocks that a rollback has removed. */
     static final byte[] STALE_INDEXES = "stale-indexes".getBytes(StandardCharsets.UTF_8);
 
+    /** A copy of the file with the rules of each height. */
+    public static final byte[] RULES = "fabric-rules".getBytes(StandardCharsets.UTF_8);
+
     /** The row of {@link TrustedBlocks}. */
     static final byte[] TRUSTED = "trusted-blocks".getBytes(StandardCharsets.UTF_8);
 

@@ -223,6 +223,7 @@ final class Validation {
     private void applyRelease(long from) {
         try {
             history.apply(settings.releases().named(channel), Math.min(from, chain.height()));
+            history.copyInto(chain);
         } catch (IOException e) {
             throw new UncheckedIOException("the rules of channel " + channel + " cannot be stored", e);
         }

@@ -119,7 +119,7 @@ public record LedgerRepair(
     public void deleteReplaced(Progress progress) throws IOException {
         try (BlockStore store = BlockStore.open(channel, database);
                 OfflineValidation validation =
-                        new OfflineValidation(channel, store, settings, RuleHistory.of(database), archive)) {
+                        new OfflineValidation(channel, store, settings, RuleHistory.of(store), archive)) {
             CurrentState state = validation.run(progress);
             SetAsideLedgers.deleteRepaired(
                     channel, replacement(), CopyProof.ofClosed(validation.privateTables(), state));
@@ -260,8 +260,12 @@ public record LedgerRepair(
     private RepairOutcome validate(
             BlockStore store, Salvage salvage, long formerHeight, long fetched, Progress progress) throws IOException {
         keepDecisions(store, salvage.rows());
-        try (OfflineValidation validation =
-                new OfflineValidation(channel, store, settings, RuleHistory.of(database), archive)) {
+        try (OfflineValidation validation = new OfflineValidation(
+                channel,
+                store,
+                settings,
+                RuleHistory.of(database, salvage.rows().of(Table.NOTES, ChainKeys.RULES)),
+                archive)) {
             PrivateSalvage privateData = new PrivateSalvage(validation.privateTables(), salvage.rows());
             privateData.keepLaterPurges();
             CurrentState state = validation.run(progress);

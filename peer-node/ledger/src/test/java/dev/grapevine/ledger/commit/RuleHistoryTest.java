@@ -11,7 +11,9 @@ import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.ReleaseChains;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainImport;
+import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataSettings;
@@ -19,6 +21,7 @@ import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
@@ -113,6 +116,15 @@ class RuleHistoryTest {
         return LedgerFile.RULES.in(directory.directory(CHANNEL));
     }
 
+    private void forgetHistory() throws IOException {
+        stop();
+        Files.delete(file());
+        try (BlockStore store = directory.openStore(CHANNEL)) {
+            store.write((open, batch) -> batch.delete(open.of(Table.NOTES), ChainKeys.RULES));
+            store.sync();
+        }
+    }
+
     private List<Integer> validAmongTheDisputed() throws IOException {
         List<Integer> valid = new ArrayList<>();
         for (int number : List.of(4, 6, 8, 12)) {
@@ -167,7 +179,7 @@ class RuleHistoryTest {
     @Test
     void theBlocksOfAnEarlierVersionKeepTheOriginalRulesWithOrWithoutARelease() throws IOException {
         run(7, "3.1.5");
-        Files.delete(file());
+        forgetHistory();
 
         for (String[] releases : List.of(new String[0], new String[] {"3.1.6"})) {
             run(7, releases);
@@ -249,8 +261,10 @@ class RuleHistoryTest {
 
     @Test
     void aRestoredHistoryTakesTheLaterChangesOfTheLedgerThatItReplaces(@TempDir Path backup) throws IOException {
-        Files.writeString(LedgerFile.RULES.in(backup), "0 V2_5_16\r\n");
-        Files.writeString(file(), "3 V2_5_17\n9 V3_1_6\n");
+        RuleHistory.of(LedgerFile.DATABASE.in(backup)).apply(Optional.of(FabricRules.V2_5_16), 0);
+        RuleHistory replaced = RuleHistory.of(directory.database(CHANNEL));
+        replaced.apply(Optional.of(FabricRules.V2_5_17), 3);
+        replaced.apply(Optional.of(FabricRules.V3_1_6), 9);
 
         RuleHistory.of(LedgerFile.DATABASE.in(backup)).continueWith(RuleHistory.of(directory.database(CHANNEL)), 5);
 
@@ -260,13 +274,26 @@ class RuleHistoryTest {
     }
 
     @Test
-    void aDamagedHistoryKeepsTheLedgerClosed() throws IOException {
-        for (String content : List.of("", "0 V3_1", "V3_1_6")) {
-            Files.writeString(file(), content);
+    void aDamagedOrMissingFileIsWrittenAgainFromTheDatabase() throws IOException {
+        upgradeBeforeBlock7();
+        String intact = Files.readString(file());
 
-            assertThatExceptionOfType(LedgerException.class)
-                    .isThrownBy(() -> directory.open(CHANNEL, loop, settings("3.1.6")))
-                    .withMessageContaining(file() + " is damaged");
+        for (String damaged : List.of("", intact.substring(0, 9), intact.replace("7 V3", "6 V3"))) {
+            Files.writeString(file(), damaged);
+            run(ALL, "3.1.6");
+            assertThat(file()).hasContent(intact);
         }
+        Files.delete(file());
+        run(ALL, "3.1.6");
+        assertThat(file()).hasContent(intact);
+    }
+
+    @Test
+    void aDamagedFileWithoutACopyKeepsTheLedgerClosed() throws IOException {
+        Files.writeString(file(), "0 V3_1");
+
+        assertThatExceptionOfType(LedgerException.class)
+                .isThrownBy(() -> directory.open(CHANNEL, loop, settings("3.1.6")))
+                .withMessageContaining(file() + " is damaged");
     }
 }
