@@ -3,11 +3,11 @@ package dev.grapevine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.release.FabricReleases;
 import dev.grapevine.crypto.sign.EcdsaSignature;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.Replay;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.MemoryStateStore;
@@ -94,7 +94,7 @@ class SignatureProvidersTest {
         new Replay(
                         new MemoryStateStore(),
                         StateDatabase.LEVELDB,
-                        FabricReleases.NONE,
+                        RecordedChain.RELEASE,
                         NATIVE,
                         ForkJoinPool.commonPool())
                 .run(
