@@ -222,6 +222,7 @@ final class StateRequests implements AutoCloseable {
 
     private ByteString putMetadata(String collection, ByteString key, StateMetadata metadata) {
         if (metadata.getMetakey().equals(MetaDataKeys.VALIDATION_PARAMETER.name())) {
+            simulator.requireStorable(key);
             requirePolicy(key, metadata.getValue());
         }
         KVMetadataEntry entry = KVMetadataEntry.newBuilder()
