@@ -266,7 +266,7 @@ public enum Problem {
     PRIVATE_READS_REFUSED(
             ERROR,
             Effect.READY,
-            "Queries or DeliverWithPrivateData streams of a collection fail, because a write set has been missing for ten seconds, or a read has lacked other private data in the last ten minutes.",
+            "Queries or DeliverWithPrivateData streams of a collection fail, because a write set has been missing for ten seconds, a key has outlived its missing write set, or a read has lacked other private data in the last ten minutes.",
             "Start a collection member's peer that has the data, and run 'grapevine ledger reconcile'. To let reads omit the data, run 'grapevine ledger missing --accept-loss', or list the collection in peer.gossip.pvtData.acceptLoss."),
     TRANSIENT_STORE_FULL(
             ERROR,

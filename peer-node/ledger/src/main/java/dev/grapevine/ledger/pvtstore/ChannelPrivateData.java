@@ -85,7 +85,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         tables.deferred.tryFinish();
         this.copyProof =
                 new CopyProof(tables, task -> new CopySurvey(tables, state.get(), intake, this::importPush, task));
-        this.upkeep = new PrivateUpkeep(tables, scan, clock, copyProof);
+        this.upkeep = new PrivateUpkeep(tables, scan, state, clock, copyProof);
     }
 
     private boolean importPush(PrivateWriteSet set) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +34,14 @@ final class PrivateUpkeep implements AutoCloseable {
     private final CopyProof proof;
     final ChannelErasure purges;
     private final Scheduler.Timer timer;
+    private final Scheduler.Timer lossTimer;
     private final AtomicBoolean scanQueued = new AtomicBoolean();
     private volatile boolean closed;
     private int retries;
     private boolean isWatching;
 
-    PrivateUpkeep(PrivateTables tables, MissingScan scan, Scheduler clock, CopyProof proof) {
+    PrivateUpkeep(
+            PrivateTables tables, MissingScan scan, Supplier<CurrentState> state, Scheduler clock, CopyProof proof) {
         this.proof = proof;
         this.tables = tables;
         this.scan = scan;
@@ -53,6 +56,11 @@ final class PrivateUpkeep implements AutoCloseable {
             }
         });
         this.timer = clock.every(PERIOD, this::round);
+        this.lossTimer = clock.every(RefusedReads.SEARCH_PERIOD, () -> {
+            if (tables.state.hasAnyMetadata() && thread.getQueue().isEmpty()) {
+                execute(() -> tables.refusedReads.searchOutlivedKeys(state.get()));
+            }
+        });
         round();
     }
 
@@ -142,6 +150,7 @@ final class PrivateUpkeep implements AutoCloseable {
         if (!closed) {
             closed = true;
             timer.cancel();
+            lossTimer.cancel();
             erasure.cancel();
             thread.getQueue().clear();
             thread.execute(erasure::close);

@@ -8,6 +8,7 @@ import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.AcceptedLoss;
 import dev.grapevine.ledger.pvtstore.rows.HashSurvey;
+import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
 import dev.grapevine.ledger.pvtstore.rows.MissingIndex;
 import dev.grapevine.ledger.pvtstore.rows.MissingNote;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
@@ -93,6 +94,23 @@ final class QueryCheck {
         return late;
     }
 
+    /** Compares a member's hashes with its values where a query would, and records the result in {@link RefusedReads}. */
+    void rehearse() {
+        boolean isAtRisk = state.definition(collection)
+                .filter(tables::keeps)
+                .filter(this::mayOutliveSets)
+                .isPresent();
+        if (isAtRisk && !isTolerant && MissingScan.isDone(snapshot) && !hasListedSets()) {
+            lackingOnce(new HashSurvey(snapshot, collection), List.of())
+                    .ifPresentOrElse(this::noteOutlived, () -> tables.refusedReads.endQuery(collection));
+        }
+    }
+
+    /** A listed write set has its own report, and its keys would look lost. */
+    private boolean hasListedSets() {
+        return snapshot.read((open, options) -> MissingCounts.outstanding(open, options, collection)) > 0;
+    }
+
     private Map<SetId, Need> needs(long heldSince) {
         long height = snapshot.height();
         return snapshot.read((open, options) -> {
@@ -154,11 +172,23 @@ final class QueryCheck {
             return;
         }
         boolean isScanning = !MissingScan.isDone(snapshot);
-        boolean mayOutliveSets = tables.state.hasMetadata(collection.namespace())
-                && (kept.get().blocksToLive() != 0 || tables.chain.base().height() > 0);
-        if (isScanning || mayOutliveSets) {
-            surveyOnce(survey, late, isScanning);
+        if (isScanning || mayOutliveSets(kept.get())) {
+            lackingOnce(survey, late).ifPresent(version -> {
+                throw incomplete(
+                        isScanning
+                                ? "this peer is still searching its ledger for missing private data"
+                                : noteOutlived(version));
+            });
         }
+    }
+
+    private boolean mayOutliveSets(Definition.Collection definition) {
+        return tables.state.hasMetadata(collection.namespace())
+                && (definition.blocksToLive() != 0 || tables.chain.base().height() > 0);
+    }
+
+    private String noteOutlived(Height version) {
+        return tables.refusedReads.add(collection, "no write set has the value of a key with version " + version);
     }
 
     /** Whether the definition is newer than the snapshot, in which this peer may not have been a member. */
@@ -169,19 +199,17 @@ final class QueryCheck {
     }
 
     /** From a snapshot on in which a member has had every value, its list shows all that it lacks. */
-    private void surveyOnce(HashSurvey survey, List<KeyedEntry> late, boolean isScanning) {
+    private Optional<Height> lackingOnce(HashSurvey survey, List<KeyedEntry> late) {
         AtomicLong passed = tables.surveyed.computeIfAbsent(collection, first -> new AtomicLong(Long.MAX_VALUE));
         long sequence = snapshot.read((open, options) -> options.snapshot().getSequenceNumber());
-        if (sequence < passed.get()) {
-            findLacking(survey, late).ifPresent(version -> {
-                throw incomplete(
-                        isScanning
-                                ? "this peer is still searching its ledger for missing private data"
-                                : tables.refusedReads.add(
-                                        collection, "no write set has the value of a key with version " + version));
-            });
+        if (sequence >= passed.get()) {
+            return Optional.empty();
+        }
+        Optional<Height> lacking = findLacking(survey, late);
+        if (lacking.isEmpty()) {
             passed.accumulateAndGet(sequence, Math::min);
         }
+        return lacking;
     }
 
     private Optional<Height> findLacking(HashSurvey survey, List<KeyedEntry> late) {

@@ -1,8 +1,10 @@
 package dev.grapevine.ledger.pvtstore;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.CollectionVersions;
 import dev.grapevine.ledger.pvtstore.rows.MissingIndex;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.StateSnapshot;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class RefusedReads {
     /** A refusal is reported for this long, unless its cause ends earlier. */
     static final Duration REPORTED = Duration.ofMinutes(10);
+
+    static final Duration SEARCH_PERIOD = Duration.ofMinutes(1);
 
     private final PrivateTables tables;
     private final Map<Space, Refusal> last = new ConcurrentSkipListMap<>();
@@ -68,6 +72,14 @@ final class RefusedReads {
         last.computeIfPresent(collection, (same, refusal) -> refusal.isOfQuery() ? null : refusal);
     }
 
+    /** Whether a refusal of a collection will be reported for at least half of {@link #REPORTED}. */
+    private boolean isRecent(Space collection) {
+        Refusal refusal = last.get(collection);
+        return refusal != null
+                && refusal.awaited() == null
+                && refusal.time().plus(REPORTED.dividedBy(2)).isAfter(tables.now());
+    }
+
     void end(Space collection) {
         last.remove(collection);
     }
@@ -98,6 +110,32 @@ final class RefusedReads {
             }
         }
         return causes;
+    }
+
+    /**
+     * Looks for keys that have outlived their missing write sets, which the list no longer shows, and renews the report of each before it lapses.
+     * Only a change of metadata renews a key, so other chaincodes cost nothing. Reads from disk.
+     */
+    void searchOutlivedKeys(CurrentState now) {
+        for (ByteString chaincode : tables.state.namespacesWithMetadata()) {
+            for (ByteString name : tables.chain
+                    .use(open -> CollectionVersions.read(open, chaincode))
+                    .newest()
+                    .keySet()) {
+                Space collection = new Space(chaincode, name);
+                if (!isRecent(collection)) {
+                    try (StateSnapshot snapshot = tables.state.snapshot()) {
+                        new QueryCheck(
+                                        tables,
+                                        now,
+                                        new StoredPrivateValues(tables, snapshot, now),
+                                        snapshot,
+                                        collection)
+                                .rehearse();
+                    }
+                }
+            }
+        }
     }
 
     /** Returns the newest write set that a listener needs, and that is not about to arrive. A query needs no others. */

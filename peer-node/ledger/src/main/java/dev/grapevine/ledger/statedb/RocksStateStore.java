@@ -179,6 +179,11 @@ public final class RocksStateStore implements StateStore {
         return withMetadata.contains(namespace);
     }
 
+    /** Returns the chaincodes that have, or had, keys with metadata. */
+    public Set<ByteString> namespacesWithMetadata() {
+        return Set.copyOf(withMetadata);
+    }
+
     /** Whether any chaincode has, or had, keys with metadata. */
     public boolean hasAnyMetadata() {
         return !withMetadata.isEmpty();

@@ -148,6 +148,12 @@ class IncompleteQueryTest {
         channel.passUntil(place.block() + 4);
 
         assertThat(channel.missing()).isEmpty();
+        channel.pass(RefusedReads.SEARCH_PERIOD);
+        assertThat(channel.data.remedies().refusedReads())
+                .as("before any read has failed")
+                .containsOnlyKeys(space("short"));
+        channel.pass(RefusedReads.REPORTED.multipliedBy(2));
+        assertThat(channel.data.remedies().refusedReads()).containsOnlyKeys(space("short"));
         assertRefused("short", "no write set");
 
         assertThat(acceptLoss()).containsExactly("short:0");
