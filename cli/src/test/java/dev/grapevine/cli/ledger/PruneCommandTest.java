@@ -145,11 +145,12 @@ class PruneCommandTest {
                                     "ledger show "
                                             + transaction.get("transaction_id").asText())
                             .err())
-                    .contains("First available block = [30]");
+                    .contains("Ledger pruned. First available block = [30]");
             CommandRun changes = run("User1", history);
             assertThat(changes.exitCode()).isZero();
             assertThat(changes.out().strip()).endsWith("(unknown writer)");
-            assertThat(changes.err()).contains("Some writers are unknown", "First available block = [30]");
+            assertThat(changes.err())
+                    .contains("Some writers are unknown", "The ledger is pruned. First available block = [30]");
         }
     }
 

@@ -120,9 +120,15 @@ public final class ServedChannel implements EndorsingChannel {
         }
     }
 
-    /** Fabric's words for why blocks and transactions before the first served block cannot be had. */
+    /** Says why the blocks before the first served block are missing. */
     public String beginning() {
-        return "The ledger is bootstrapped from a snapshot. First available block = [" + blocks().first() + "]";
+        return "The ledger is " + truncation();
+    }
+
+    /** Returns the end of such a sentence. Clients match its words, so they are Fabric's for every ledger that began with a snapshot. */
+    public String truncation() {
+        return (chain().hasBegunWithSnapshot() ? "bootstrapped from a snapshot" : "pruned")
+                + ". First available block = [" + blocks().first() + "]";
     }
 
     /**

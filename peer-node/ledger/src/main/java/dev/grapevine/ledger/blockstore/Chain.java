@@ -149,6 +149,11 @@ public final class Chain {
         return store.isBeforeFirst(ByteString.copyFromUtf8(transactionId));
     }
 
+    /** Whether the chain began with a snapshot. A chain that was only pruned still has the validation codes of its genesis block. */
+    public boolean hasBegunWithSnapshot() {
+        return store.historyStart() > 0;
+    }
+
     /**
      * Consecutive serialised blocks from {@code first} on, up to and including {@code last}, as far as they are stored and fit
      * {@code maxBytes}; at least one if there is one. A large block is only returned as the first.

@@ -86,9 +86,7 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
 
     private static String noTransaction(ServedChannel channel, String id) {
         return channel.chain().isBeforeFirst(id)
-                ? "details for the TXID [" + id
-                        + "] not available. Ledger bootstrapped from a snapshot. First available block = ["
-                        + channel.blocks().first() + "]"
+                ? "details for the TXID [" + id + "] not available. Ledger " + channel.truncation()
                 : "no such transaction ID [" + id + "] in index";
     }
 

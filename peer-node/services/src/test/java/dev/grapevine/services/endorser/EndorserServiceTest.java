@@ -153,7 +153,7 @@ class EndorserServiceTest {
         loopback = serve(ledger);
         String first = "First available block = [" + RecordedLedger.BLOCKS.size() + "]";
 
-        assertRefused(query("GetBlockByNumber", text("0")), first);
+        assertRefused(query("GetBlockByNumber", text("0")), "The ledger is bootstrapped from a snapshot. " + first);
         assertRefused(
                 query("GetTransactionByID", text(RecordedLedger.id(1, 0))),
                 "details for the TXID [" + RecordedLedger.id(1, 0)
