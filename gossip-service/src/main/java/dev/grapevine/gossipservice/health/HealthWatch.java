@@ -9,7 +9,9 @@ import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.state.Lag;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Reports the conditions that replication detects. It looks every few seconds, since some of them show only over time. On the loop. */
@@ -19,6 +21,9 @@ public final class HealthWatch {
     private final Function<ChannelId, Optional<ChannelFault.Sink>> conditions;
     private Map<ChannelId, ChannelProgress> progress = Map.of();
     private Map<ChannelId, CommitWait> waits = Map.of();
+
+    /** The channels whose height has not changed between the last two looks. */
+    private Set<ChannelId> idle = Set.of();
 
     /** @param conditions finds those of a channel's open ledger */
     public HealthWatch(Scheduler loop, PeerNode node, Function<ChannelId, Optional<ChannelFault.Sink>> conditions) {
@@ -36,9 +41,13 @@ public final class HealthWatch {
     private void look() {
         Map<ChannelId, ChannelProgress> next = new TreeMap<>();
         Map<ChannelId, CommitWait> nextWaits = new TreeMap<>();
+        Set<ChannelId> nextIdle = new TreeSet<>();
         for (JoinedChannel channel : node.channels()) {
             ChannelProgress before = progress.getOrDefault(channel.id(), ChannelProgress.NONE);
             next.put(channel.id(), before.next(channel.state().heights()));
+            if (before.height() == channel.state().heights().durable()) {
+                nextIdle.add(channel.id());
+            }
             nextWaits.put(
                     channel.id(),
                     waitOf(channel)
@@ -46,11 +55,21 @@ public final class HealthWatch {
         }
         progress = next;
         waits = nextWaits;
+        idle = nextIdle;
         report();
     }
 
     private CommitWait waitOf(JoinedChannel channel) {
         return waits.getOrDefault(channel.id(), CommitWait.NONE);
+    }
+
+    /** Orderers send the blocks of a maintenance only after its end, so a configuration counts only if the chain stays at it. */
+    private boolean isInMaintenance(JoinedChannel channel) {
+        long restingAt =
+                progress.getOrDefault(channel.id(), ChannelProgress.NONE).height();
+        return channel.settings().maintenance()
+                && idle.contains(channel.id())
+                && channel.settings().block() < restingAt;
     }
 
     private Optional<String> stall(JoinedChannel channel) {
@@ -84,7 +103,7 @@ public final class HealthWatch {
         new ChannelFacts(
                         channel.blocks().haltReason(),
                         stall(channel),
-                        channel.settings().maintenance(),
+                        isInMaintenance(channel),
                         channel.state().lag() == Lag.UNSERVED,
                         progress.getOrDefault(channel.id(), ChannelProgress.NONE),
                         channel.heapNeed())

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.base.time.VirtualTime;
+import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.gossipservice.health.HealthWatch;
+import dev.grapevine.gossipservice.replication.ChannelSettings;
+import dev.grapevine.gossipservice.replication.ChannelTrust;
 import dev.grapevine.gossipservice.replication.PeerPorts;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -16,6 +19,7 @@ import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
 import dev.grapevine.simulation.scenario.Behaviour;
@@ -113,6 +117,76 @@ class HealthTest {
         everybodyIsWellFor(3, scenario);
         scenario.network().heal();
         everybodyIsWellFor(3, scenario);
+    }
+
+    /** Reads every configuration as one in maintenance mode. */
+    private record InMaintenance(ChannelTrust usual) implements ChannelTrust {
+        private static ChannelSettings edit(ChannelSettings read) {
+            return new ChannelSettings(
+                    read.channel(),
+                    read.sequence(),
+                    read.block(),
+                    read.organisations(),
+                    read.orderers(),
+                    0,
+                    true,
+                    List.of());
+        }
+
+        @Override
+        public MessageCrypto crypto() {
+            return usual.crypto();
+        }
+
+        @Override
+        public Verdict<ChannelSettings> open(ChannelId channel, ByteString configBlock) {
+            return usual.open(channel, configBlock).map(InMaintenance::edit);
+        }
+
+        @Override
+        public Verdict<ChannelSettings> succeed(VerifiedBlock configBlock) {
+            return usual.succeed(configBlock).map(InMaintenance::edit);
+        }
+
+        @Override
+        public void close(ChannelId channel) {
+            usual.close(channel);
+        }
+    }
+
+    @Test
+    void aPeerThatPassesThroughTheBlocksOfAPastMaintenanceIsWell() {
+        Scenario scenario = Scenario.running(37, 1);
+        SimulatedPeer lone = scenario.peer(0);
+        lone.crash();
+        lone.standOn(new SimulatedPeer.Surroundings() {
+            @Override
+            public PeerPorts ports(PeerPorts usual, VirtualTime.Node loop) {
+                return new PeerPorts(
+                        usual.member(),
+                        new InMaintenance(usual.trust()),
+                        usual.orderers(),
+                        usual.channelTlsRoots(),
+                        usual.deliverTlsHash());
+            }
+
+            @Override
+            public Ledger ledger(Ledger usual) {
+                return usual;
+            }
+        });
+        lone.start();
+        watch(lone);
+
+        scenario.network().run(MINUTE);
+        for (int block = 0; block < 10; block++) {
+            scenario.orderConfiguration();
+            scenario.network().run(Duration.ofSeconds(2));
+            assertThat(failures(lone)).isEmpty();
+        }
+
+        scenario.network().run(Duration.ofSeconds(10));
+        assertThat(findings(lone)).singleElement().asString().contains("is in maintenance mode");
     }
 
     /** The ledger of a lone peer, which finishes one commit at a time, when the test says so. */
