@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.crypto.generate.SignedEnvelope;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.node.Middlebox;
 import io.grpc.ManagedChannel;
@@ -123,6 +126,19 @@ class RelayedSubmitTest {
 
             eventually(() -> assertThat(peer.block(CHANNEL, 1).join()).isPresent());
         }
+    }
+
+    @Test
+    void aSubmitThatTheAclDeniesGetsPermissionDenied() throws IOException {
+        startLeader(0, address, network.ordererAddress());
+        ChannelConfig config = ChannelConfig.ofBlock(network.genesis, SignatureProvider.fastest())
+                .value();
+        network.submit(
+                config,
+                ConfigEdits.acl("gateway/Submit", "/Channel/Application/Admins")
+                        .apply(config.message().getChannelGroup()));
+        eventually(() -> assertThatThrownBy(() -> submit("denied", new Metadata()))
+                .hasMessageStartingWith("PERMISSION_DENIED: the transaction's creator may not write"));
     }
 
     /** Starts a static leader without an external endpoint, which requires client certificates. */
