@@ -1,6 +1,7 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import dev.grapevine.proto.state.KeyState;
@@ -14,11 +15,15 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
 
 /** Questions about the keys of one chaincode, which only Grapevine nodes answer. */
 public final class StateClient {
     private static final String BEHIND = "\0";
+
+    /** A Go peer takes Grapevine's system chaincode for a chaincode that nobody has defined. */
+    private static final String NO_SUCH_CHAINCODE = "make sure the chaincode grapevine has been successfully defined";
 
     /** A peer ends an answer at so many changes, or once their values have so many bytes. */
     private static final int PAGE_CHANGES = 1000;
@@ -51,9 +56,12 @@ public final class StateClient {
                 .getChangesList();
     }
 
-    /** Passes on all changes of a key, the newest first. Only a full answer is followed by another request. */
-    public void history(String key, Consumer<KeyChange> each) {
+    /** Passes on all changes of a key, the newest first. Only a full answer is followed by another request. Returns whether there was a change. */
+    public boolean history(String key, Consumer<KeyChange> each) {
         List<KeyChange> page = history(key);
+        if (page.isEmpty()) {
+            return false;
+        }
         page.forEach(each);
         while (page.size() >= PAGE_CHANGES
                 || page.stream().mapToLong(change -> change.getValue().size()).sum() >= PAGE_BYTES) {
@@ -64,6 +72,7 @@ public final class StateClient {
                     .getChangesList();
             page.forEach(each);
         }
+        return true;
     }
 
     /**
@@ -123,6 +132,13 @@ public final class StateClient {
     private ByteString ask(String function, String... arguments) {
         Stream<ByteString> all =
                 Stream.concat(Stream.of(chaincode), Stream.of(arguments).map(ByteString::copyFromUtf8));
-        return peer.query(channel, "grapevine", function, all.toArray(ByteString[]::new));
+        Response response = peer.respond(channel, "grapevine", function, all.toArray(ByteString[]::new));
+        if (response.getMessage().startsWith(NO_SUCH_CHAINCODE)) {
+            throw new CommandFailure(
+                    "the peer is a Go peer, and only a Grapevine peer answers this query; search the export"
+                            + " of 'grapevine ledger show --from 0 --json -c " + channel + "' instead");
+        }
+        PeerClient.requireSuccess(response);
+        return response.getPayload();
     }
 }

@@ -12,6 +12,11 @@ public final class ValueText {
         return value.isValidUtf8() ? value.toStringUtf8() : Hex.of(value);
     }
 
+    /** As {@link #of}, but hexadecimal begins with {@code 0x}. */
+    public static String marked(ByteString value) {
+        return (value.isValidUtf8() ? "" : "0x") + of(value);
+    }
+
     /** Returns the JSON field for a value: the given name, with {@code _hex} appended if the value is shown in hexadecimal. */
     public static String field(String name, ByteString value) {
         return value.isValidUtf8() ? name : name + "_hex";

@@ -43,7 +43,15 @@ final class HistoryCommand implements Runnable {
         chaincode.node().tell(connection -> {
             StateClient state = chaincode.client(connection);
             PeerClient peer = new PeerClient(connection);
-            keys.forEach(key -> state.history(key, change -> print(key, change, writer(peer, change))));
+            for (String key : keys) {
+                if (!state.history(key, change -> print(key, change, writer(peer, change)))) {
+                    chaincode
+                            .node()
+                            .output()
+                            .remark("The peer has no history for the key " + KeyText.of(key)
+                                    + ". Check the key and the chaincode's name; private data has no history.");
+                }
+            }
         });
     }
 
@@ -96,6 +104,6 @@ final class HistoryCommand implements Runnable {
 
     /** Keeps a value within its column. Its backslashes stay as they are, so that a script can still parse a JSON value. */
     private static String column(ByteString value) {
-        return ValueText.of(value).replace("\t", "\\t").replace("\n", "\\n");
+        return ValueText.marked(value).replace("\t", "\\t").replace("\n", "\\n");
     }
 }

@@ -4,7 +4,13 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.script.Invocation;
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.crypto.generate.BlockSigner;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
@@ -17,11 +23,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockHeader;
+import org.hyperledger.fabric.protos.common.BlockMetadata;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.hyperledger.fabric.protos.peer.ChaincodeInvocationSpec;
 import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
@@ -50,13 +61,23 @@ final class BlockServer implements AutoCloseable {
     /** The functions of system chaincodes that were called. */
     final List<String> calls = new CopyOnWriteArrayList<>();
 
+    /** Signs a header and the number of the last configuration block. */
+    BiFunction<BlockHeader, Long, BlockMetadata> orderers = new BlockSigner(HandmadeChannel.ORDERER)::sign;
+
+    /** The blocks before this one are pruned. */
+    volatile int first;
+
+    /** Whether it lacks the system chaincode of a Grapevine peer. */
+    volatile boolean isGoPeer;
+
     private final Server server;
+    private long lastConfig;
 
     BlockServer() throws IOException {
         server = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), InsecureServerCredentials.create())
                 .addService(new Queries())
-                .addService(new Stream())
+                .addService(new Delivery())
                 .build()
                 .start();
     }
@@ -67,13 +88,29 @@ final class BlockServer implements AutoCloseable {
 
     void commit(List<TxValidationCode> codes, ByteString... entries) {
         Block.Builder block = Block.newBuilder();
-        block.getHeaderBuilder().setNumber(blocks.size());
         block.getDataBuilder().addAllData(List.of(entries));
-        block.getMetadataBuilder()
-                .addMetadata(ByteString.EMPTY)
-                .addMetadata(ByteString.EMPTY)
-                .addMetadata(ByteString.copyFrom(Bytes.toArray(Lists.transform(codes, TxValidationCode::getNumber))));
+        block.getHeaderBuilder()
+                .setNumber(blocks.size())
+                .setPreviousHash(
+                        blocks.isEmpty()
+                                ? ByteString.EMPTY
+                                : BlockHash.ofHeader(blocks.getLast().getHeader()))
+                .setDataHash(BlockHash.ofData(block.build()));
+        lastConfig = TransactionHeader.isConfiguration(block.build()) ? blocks.size() : lastConfig;
+        block.setMetadata(orderers.apply(block.getHeader(), lastConfig).toBuilder()
+                .setMetadata(
+                        2, ByteString.copyFrom(Bytes.toArray(Lists.transform(codes, TxValidationCode::getNumber)))));
         blocks.add(block.build());
+    }
+
+    /** Runs a command against this server. */
+    CommandRun run(MemberFiles caller, String... words) {
+        Stream<String> connection = Stream.of(
+                "--channel=" + HandmadeChannel.NAME,
+                "--peer=" + address(),
+                "--msp-dir=" + caller.msp(),
+                "--msp-id=Org1MSP");
+        return CommandRun.of(Stream.concat(Stream.of(words), connection).toArray(String[]::new));
     }
 
     private ByteString firstTransaction(ByteString id) {
@@ -105,6 +142,17 @@ final class BlockServer implements AutoCloseable {
                     .getArgsList();
             String function = words.get(0).toStringUtf8();
             calls.add(function);
+            if (isGoPeer && function.equals("GetHistoryForKey")) {
+                client.onNext(ProposalResponse.newBuilder()
+                        .setResponse(Response.newBuilder()
+                                .setStatus(500)
+                                .setMessage(
+                                        "make sure the chaincode grapevine has been successfully defined on channel lab"
+                                                + " and try again: chaincode grapevine not found"))
+                        .build());
+                client.onCompleted();
+                return;
+            }
             ByteString answer = switch (function) {
                 case "GetHistoryForKey" ->
                     KeyChanges.newBuilder().addAllChanges(changes).build().toByteString();
@@ -122,7 +170,7 @@ final class BlockServer implements AutoCloseable {
         }
     }
 
-    private final class Stream extends DeliverGrpc.DeliverImplBase {
+    private final class Delivery extends DeliverGrpc.DeliverImplBase {
         @Override
         public StreamObserver<Envelope> deliver(StreamObserver<DeliverResponse> client) {
             return new StreamObserver<>() {
@@ -150,8 +198,13 @@ final class BlockServer implements AutoCloseable {
             };
         }
 
-        private void send(int first, StreamObserver<DeliverResponse> client) {
-            for (int number = first; number < blocks.size(); number++) {
+        private void send(int start, StreamObserver<DeliverResponse> client) {
+            if (start < first) {
+                client.onNext(
+                        DeliverResponse.newBuilder().setStatus(Status.NOT_FOUND).build());
+                return;
+            }
+            for (int number = start; number < blocks.size(); number++) {
                 if (number == failingBlock) {
                     failure.accept(client);
                     return;

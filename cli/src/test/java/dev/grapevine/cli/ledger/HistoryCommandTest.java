@@ -53,23 +53,21 @@ class HistoryCommandTest {
         return draft.endorsedBy(List.of(HandmadeChannel.PEER1)).toByteString();
     }
 
+    private CommandRun history() {
+        return peer.run(reader, "ledger", "history", "-n", "shop", "apple");
+    }
+
     private String[] columnsOfAChange(int index, String value) {
+        return columnsOfAChange(index, copyFromUtf8(value));
+    }
+
+    private String[] columnsOfAChange(int index, ByteString value) {
         peer.changes.add(KeyChange.newBuilder()
                 .setTransaction(index)
                 .setTransactionId("id")
-                .setValue(copyFromUtf8(value))
+                .setValue(value)
                 .build());
-        CommandRun run = CommandRun.of(
-                "ledger",
-                "history",
-                "-c",
-                "lab",
-                "-n",
-                "shop",
-                "apple",
-                "--peer=" + peer.address(),
-                "--msp-dir=" + reader.msp(),
-                "--msp-id=Org1MSP");
+        CommandRun run = history();
         assertThat(run.out().lines()).as(run.err()).hasSize(1);
         return run.out().strip().split("\t", -1);
     }
@@ -99,6 +97,32 @@ class HistoryCommandTest {
         String json = "{\"size\":\"\\u003c 5\"}";
 
         assertThat(columnsOfAChange(0, json)[4]).isEqualTo(json);
+    }
+
+    @Test
+    void aBinaryValueIsMarked() {
+        peer.commit(List.of(VALID), transaction(HandmadeChannel.CLIENT));
+
+        assertThat(columnsOfAChange(0, ByteString.fromHex("00ff"))[4]).isEqualTo("0x00ff");
+    }
+
+    @Test
+    void aKeyWithoutChangesIsNamedOnStderr() {
+        CommandRun run = history();
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).contains("The peer has no history for the key apple");
+    }
+
+    @Test
+    void aGoPeersRefusalPointsToTheExport() {
+        peer.isGoPeer = true;
+
+        CommandRun run = history();
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("Go peer", "ledger show --from 0 --json").doesNotContain("defined");
     }
 
     @Test
