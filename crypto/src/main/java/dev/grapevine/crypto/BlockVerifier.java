@@ -6,6 +6,8 @@ import dev.grapevine.base.Sha256;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.Consenter;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.crypto.release.AnyRelease;
+import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
@@ -49,7 +51,45 @@ public record BlockVerifier(ChannelConfig config, long configBlock) {
         }
     }
 
-    BlockVerdict verify(long number, ByteString bytes) {
+    /** Returns why a stored block's entries are not those that its header names. It needs no configuration, and checks no signature. */
+    public static Optional<Rejection> checkData(Block block) {
+        return faultOfData(block, FabricRules.ORIGINAL);
+    }
+
+    /** Returns why a header does not link to the header with the preceding number. Either of them may be the changed one. */
+    public static Optional<Rejection> checkLink(BlockHeader previous, BlockHeader header) {
+        return header.getPreviousHash().equals(BlockHash.ofHeader(previous))
+                ? Optional.empty()
+                : fault(
+                        "wrong-previous-hash",
+                        "the previous hash in block " + text(header.getNumber()) + " is not the hash of block "
+                                + text(previous.getNumber()));
+    }
+
+    /** Verifies a parsed block for which this configuration is known to be in force. */
+    public Optional<Rejection> check(Block block) {
+        long number = block.getHeader().getNumber();
+        return faultOfForm(number, block)
+                .or(() -> checkSignatures(config, block)
+                        .map(why -> new Rejection(
+                                why.reason(),
+                                "the orderers' signatures of block " + text(number)
+                                        + " do not satisfy the configuration in block " + text(configBlock) + ": "
+                                        + why.detail())));
+    }
+
+    /** Returns the verifier of the blocks after a configuration block, if this configuration authorises its update. */
+    public Verdict<BlockVerifier> after(Block update) {
+        // The orderers may run an older release. A peer's validation decides for itself whether the channel goes on.
+        FabricRules preferred = config.rules();
+        return AnyRelease.read(preferred, rules -> config.under(rules).then(current -> current.next(update)))
+                .map(next -> new BlockVerifier(
+                        next.under(preferred).accepted().orElse(next),
+                        update.getHeader().getNumber()));
+    }
+
+    /** Verifies a serialised block that was announced with this number. */
+    public BlockVerdict verify(long number, ByteString bytes) {
         try {
             return verify(number, bytes, BoundedParser.parse(bytes, Block.getDefaultInstance()));
         } catch (InvalidProtocolBufferException e) {
@@ -128,9 +168,16 @@ public record BlockVerifier(ChannelConfig config, long configBlock) {
         if (block.getMetadata().getMetadataCount() == 0) {
             return fault("no-metadata", "block " + text(number) + " has no metadata");
         }
-        Optional<Rejection> malformed = TransactionScan.check(entries, config.rules());
+        return faultOfData(block, config.rules());
+    }
+
+    private static Optional<Rejection> faultOfData(Block block, FabricRules rules) {
+        BlockHeader header = block.getHeader();
+        long number = header.getNumber();
+        Optional<Rejection> malformed = TransactionScan.check(block.getData().getDataList(), rules);
         if (malformed.isPresent()) {
-            return malformed;
+            return malformed.map(
+                    why -> new Rejection(why.reason(), "block " + text(number) + " is malformed: " + why.detail()));
         }
         return BlockHash.ofData(block).equals(header.getDataHash())
                 ? Optional.empty()

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.verify;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.base.Printable;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Json;
 import dev.grapevine.proto.Rejection;
@@ -34,6 +35,12 @@ final class Findings {
         allGood &= why.isEmpty();
         spec.commandLine().getOut().println(Json.line(line));
         spec.commandLine().getOut().flush();
+    }
+
+    /** Tells on stderr what was not checked. */
+    void remark(String text) {
+        spec.commandLine().getErr().println(Printable.lines(text));
+        spec.commandLine().getErr().flush();
     }
 
     /** Returns the reason for a refusal; input that cannot be read counts as refused. */

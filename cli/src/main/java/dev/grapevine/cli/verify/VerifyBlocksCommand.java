@@ -1,23 +1,25 @@
 package dev.grapevine.cli.verify;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Input;
+import dev.grapevine.cli.console.Json;
 import dev.grapevine.cli.console.WrongUsage;
-import dev.grapevine.crypto.BlockVerdict;
-import dev.grapevine.crypto.NetworkTrust;
+import dev.grapevine.crypto.BlockVerifier;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.msp.Msp;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,10 +27,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Verifies blocks under one configuration of their channel. */
+/** Verifies blocks from files, starting with a configuration of their channel. */
 @Command(
         name = "blocks",
-        description = "Verify blocks as a peer does before it stores or forwards them.",
+        description = {
+            "Verify blocks as a peer does before it stores or forwards them, and the links between consecutive blocks.",
+            "A configuration block among them is in force for the blocks after it. A gap is reported, and is no failure."
+        },
         mixinStandardHelpOptions = true)
 final class VerifyBlocksCommand implements Callable<Integer> {
     @Mixin
@@ -38,7 +43,7 @@ final class VerifyBlocksCommand implements Callable<Integer> {
             names = {"--config-block", "--config"},
             required = true,
             paramLabel = "BLOCK",
-            description = "The configuration block that was current when the blocks were created.")
+            description = "A trusted configuration block: the last one before the first of the blocks.")
     private Path config = Path.of("");
 
     @Option(
@@ -63,11 +68,14 @@ final class VerifyBlocksCommand implements Callable<Integer> {
             throw new WrongUsage("'" + channel + "' is not a valid channel name");
         }
         Optional<Long> claimed = Optional.ofNullable(number).map(this::parse);
-        ChannelId id = new ChannelId(channel);
-        NetworkTrust trust = trust(id);
-        for (Path file : files) {
-            findings.ofFile(file, path -> check(trust, id, claimed, Input.read(path)));
-        }
+        TrustedBlock trusted = TrustedBlock.read(config);
+        BlockSequence sequence = new BlockSequence(trusted, verifier(trusted), findings::remark);
+        List<BlockFile> given = files.stream().map(BlockFile::new).toList();
+        given.stream()
+                .sorted(Comparator.comparing(file -> file.number, Long::compareUnsigned))
+                .forEach(file -> file.refusal = file.refusal.or(() -> Findings.refusal(
+                        () -> sequence.add(claimed.orElse(file.number), file.content.get(), file.line))));
+        given.forEach(file -> findings.print(file.line, "ok", file.refusal));
         return findings.exitCode();
     }
 
@@ -79,34 +87,31 @@ final class VerifyBlocksCommand implements Callable<Integer> {
         }
     }
 
-    private NetworkTrust trust(ChannelId id) {
-        Block block = Input.parse(config, Block.parser(), "common.Block");
-        SignatureProvider provider = SignatureProvider.bouncyCastle();
-        ChannelConfig found = Input.accepted(
-                ChannelConfig.ofBlock(block, provider).then(read -> ChannelConfig.of(id, read.message(), provider)),
+    /** As in a peer, the expected channel is the one that blocks must name. */
+    private BlockVerifier verifier(TrustedBlock trusted) {
+        ChannelConfig read = trusted.config();
+        ChannelConfig named = Input.accepted(
+                ChannelConfig.of(new ChannelId(channel), read.message(), read.provider(), read.rules()),
                 config + " holds no configuration to verify with");
-        Iterator<Msp> msps = found.msps().all().iterator();
-        if (!msps.hasNext()) {
-            throw new CommandFailure(config + " names no organisation");
-        }
-        NetworkTrust trust = new NetworkTrust(msps.next());
-        trust.apply(id, found, block.getHeader().getNumber());
-        return trust;
+        return new BlockVerifier(named, trusted.number());
     }
 
-    private static Optional<Rejection> check(
-            NetworkTrust trust, ChannelId channel, Optional<Long> claimed, ByteString bytes) {
-        BlockVerdict verdict = trust.verifyBlock(channel, claimed.orElseGet(() -> ownNumber(bytes)), bytes);
-        if (verdict instanceof BlockVerdict.Refused refused) {
-            return Optional.of(refused.why());
+    /** A file is read once for its number and again for its verification, so that only one block is in memory. A pipe is read once. */
+    private static final class BlockFile {
+        private final ObjectNode line;
+        private final Supplier<ByteString> content;
+        private long number;
+        private Optional<Rejection> refusal;
+
+        BlockFile(Path path) {
+            line = Json.object().put("file", path.toString());
+            content =
+                    Files.isRegularFile(path) ? () -> Input.read(path) : Suppliers.memoize(() -> Input.read(path))::get;
+            refusal = Findings.refusal(() -> {
+                number = ownNumber(content.get());
+                return Optional.empty();
+            });
         }
-        if (verdict instanceof BlockVerdict.Premature premature) {
-            return Optional.of(new Rejection(
-                    "premature",
-                    "not signed under this configuration; the block names the configuration in block "
-                            + Long.toUnsignedString(premature.lastConfig())));
-        }
-        return Optional.empty();
     }
 
     private static long ownNumber(ByteString bytes) {

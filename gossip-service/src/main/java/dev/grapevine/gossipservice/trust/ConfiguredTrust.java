@@ -2,6 +2,7 @@ package dev.grapevine.gossipservice.trust;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.BlockVerifier;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.config.ChannelConfig;
@@ -120,11 +121,9 @@ public final class ConfiguredTrust implements ChannelTrust {
             // The configuration was put in force before, and the caller missed the answer.
             return Verdict.accepted(ConfiguredSettings.of(current.get(), configBlock.number()));
         }
-        // The orderers may run an older release. A peer's validation decides for itself whether the channel goes on.
-        FabricRules preferred = current.get().rules();
-        return AnyRelease.read(
-                        preferred, rules -> current.get().under(rules).then(config -> config.next(configBlock.block())))
-                .map(next -> enforce(next.under(preferred).accepted().orElse(next), configBlock.number()));
+        return new BlockVerifier(current.get(), configBlock.verifiedUnder())
+                .after(configBlock.block())
+                .map(next -> enforce(next.config(), next.configBlock()));
     }
 
     private ChannelSettings enforce(ChannelConfig config, long block) {
