@@ -1,13 +1,17 @@
 package dev.grapevine.cli.ledger;
 
 import dev.grapevine.cli.channel.ChannelOption;
+import dev.grapevine.cli.client.BlockClient;
+import dev.grapevine.cli.client.BlockRange;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.KeyText;
 import dev.grapevine.cli.console.WrongUsage;
+import dev.grapevine.cli.verify.TrustedBlock;
 import dev.grapevine.ledger.state.Height;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -26,6 +30,7 @@ import picocli.CommandLine.Spec;
         name = "show",
         description = {
             "Show a transaction, or export a range of blocks, from a Grapevine peer or a Go peer.",
+            "It checks each block's data hash and the links within a range, and prints nothing of a block that fails.",
             "Private data appears only as hashes. A timestamp is the client's claim, and nobody signs a validation code."
         },
         mixinStandardHelpOptions = true)
@@ -60,19 +65,39 @@ final class ShowCommand implements Runnable {
             description = "The last block of the range, which is included; by default the peer's newest block.")
     private @Nullable Long to;
 
+    @Option(
+            names = "--trusted-block",
+            paramLabel = "BLOCK",
+            description =
+                    "Also check the orderers' signatures, starting from this configuration block. It must not be later than the"
+                            + " first block that is shown; the genesis block always fits.")
+    private @Nullable Path trustedBlock;
+
     @Override
     public void run() {
         if ((transaction == null) == (from == null && to == null)) {
             throw new WrongUsage("give either a transaction, or a range with --from or --to");
         }
+        BlockCheck check = new BlockCheck(
+                trustedBlock == null ? null : trust(trustedBlock),
+                number -> node.ask(connection -> BlockClient.ofPeer(connection).block(channel.name(), number)));
         if (transaction != null) {
-            find(transaction).forEach(printer());
+            find(transaction, check).forEach(printer());
         } else {
-            new TransactionExport(node, channel.name(), start()).run(to, printer());
+            new TransactionExport(node, channel.name(), start(), check, printer()).run(to);
         }
         if (!node.output().isJson()) {
-            node.output().remark("Validation codes are this peer's results, which nobody signs.");
+            node.output().remark(check.scope() + "\nValidation codes are this peer's results, which nobody signs.");
         }
+    }
+
+    private TrustedBlock trust(Path file) {
+        TrustedBlock trusted = TrustedBlock.read(file);
+        if (!trusted.config().channel().name().equals(channel.name())) {
+            throw new CommandFailure(
+                    file + " belongs to channel " + trusted.config().channel() + ", not to " + channel.name());
+        }
+        return trusted;
     }
 
     private Height start() {
@@ -89,13 +114,15 @@ final class ShowCommand implements Runnable {
     }
 
     /** An invalid transaction can claim the ID of a valid one that follows in the same block, so an ID selects all that have it there. */
-    private List<ShownTransaction> find(String wanted) {
+    private List<ShownTransaction> find(String wanted, BlockCheck check) {
         if (POSITION.matcher(wanted).matches()) {
             Height place = Height.parse(wanted);
             Block block = node.ask(connection -> new PeerClient(connection).block(channel.name(), place.block()));
+            check.add(BlockRange.numbered(place.block(), block));
             return List.of(ShownTransaction.at(block, place.transaction()));
         }
         Block block = node.ask(connection -> new PeerClient(connection).blockOfTransaction(channel.name(), wanted));
+        check.add(block);
         List<ShownTransaction> found = ShownTransaction.allOf(block, 0)
                 .filter(one -> one.id().equals(wanted))
                 .toList();

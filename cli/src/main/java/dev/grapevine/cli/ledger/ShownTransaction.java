@@ -2,6 +2,7 @@ package dev.grapevine.cli.ledger;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.console.CommandFailure;
+import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.wire.FieldSpan;
 import dev.grapevine.crypto.wire.Fields;
 import dev.grapevine.ledger.ClaimedVerdict;
@@ -11,6 +12,7 @@ import dev.grapevine.ledger.form.EntryParts;
 import dev.grapevine.ledger.form.ReadWriteWalk;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.Hex;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,16 @@ import org.hyperledger.fabric.protos.peer.Transaction;
 
 /** The parts of a committed transaction that {@code ledger show} prints. An unreadable part is empty. */
 final class ShownTransaction {
+    /** The hashes of a block and of its predecessor, in hexadecimal. */
+    record BlockHashes(String own, String previous) {
+        static BlockHashes of(Block block) {
+            return new BlockHashes(
+                    Hex.of(BlockHash.ofHeader(block.getHeader())),
+                    Hex.of(block.getHeader().getPreviousHash()));
+        }
+    }
+
+    private final BlockHashes hashes;
     private final Height place;
     private final Height next;
     private final int code;
@@ -45,7 +57,8 @@ final class ShownTransaction {
     private final Fields action;
     private final ReadWriteWalk keys;
 
-    private ShownTransaction(Block block, int index, byte code) {
+    private ShownTransaction(Block block, BlockHashes hashes, int index, byte code) {
+        this.hashes = hashes;
         long number = block.getHeader().getNumber();
         ByteString entry = block.getData().getData(index);
         this.place = new Height(number, index);
@@ -60,7 +73,8 @@ final class ShownTransaction {
 
     static ShownTransaction at(Block block, long index) {
         requireIndex(block, index);
-        return new ShownTransaction(block, (int) index, codes(block).byteAt((int) index));
+        return new ShownTransaction(
+                block, BlockHashes.of(block), (int) index, codes(block).byteAt((int) index));
     }
 
     /** Returns the transactions of a block from an index on. Each is decoded only when the stream reaches it. */
@@ -69,8 +83,9 @@ final class ShownTransaction {
             requireIndex(block, first);
         }
         ByteString codes = codes(block);
+        BlockHashes hashes = BlockHashes.of(block);
         return IntStream.range((int) first, block.getData().getDataCount())
-                .mapToObj(index -> new ShownTransaction(block, index, codes.byteAt(index)));
+                .mapToObj(index -> new ShownTransaction(block, hashes, index, codes.byteAt(index)));
     }
 
     private static void requireIndex(Block block, long index) {
@@ -88,6 +103,10 @@ final class ShownTransaction {
                     + block.getHeader().getNumber());
         }
         return ClaimedVerdict.of(block).codes();
+    }
+
+    BlockHashes hashes() {
+        return hashes;
     }
 
     Height place() {

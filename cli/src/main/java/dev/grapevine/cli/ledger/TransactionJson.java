@@ -75,6 +75,8 @@ final class TransactionJson implements Consumer<ShownTransaction> {
         optional("event", shown.event(), this::event);
         objects("rwsets", shown::sections, this::section);
         json.writeBooleanField("malformed", shown.isMalformed());
+        json.writeStringField("block_hash", shown.hashes().own());
+        json.writeStringField("previous_hash", shown.hashes().previous());
         json.writeStringField("next", shown.next().toString());
     }
 

@@ -29,6 +29,7 @@ final class TransactionLines implements Consumer<ShownTransaction> {
     public void accept(ShownTransaction shown) {
         out.println(
                 shown.place() + " " + shown.code() + " " + (shown.id().isEmpty() ? "(no ID)" : KeyText.of(shown.id())));
+        line("block hash", shown.hashes().own());
         shown.type().ifPresent(type -> line("type", type));
         shown.time().ifPresent(time -> line("timestamp", time + " (the creator's claim)"));
         shown.creator().ifPresent(identity -> signer("creator", identity));
@@ -107,7 +108,7 @@ final class TransactionLines implements Consumer<ShownTransaction> {
     }
 
     private static String text(ByteString value) {
-        return (value.isValidUtf8() ? "" : "0x") + KeyText.of(ValueText.of(value));
+        return KeyText.of(ValueText.marked(value));
     }
 
     private void line(String label, String text) {

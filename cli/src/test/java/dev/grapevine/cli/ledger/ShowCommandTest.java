@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
@@ -113,6 +114,14 @@ class ShowCommandTest {
         return draft.endorsedBy(List.of(PEER1, PEER2)).toByteString();
     }
 
+    private static ByteString envelope(ByteString payload) {
+        return Envelope.newBuilder()
+                .setPayload(payload)
+                .setSignature(BINARY)
+                .build()
+                .toByteString();
+    }
+
     private List<String> words(String... arguments) {
         List<String> words = new ArrayList<>(List.of(
                 "ledger",
@@ -183,7 +192,8 @@ class ShowCommandTest {
                 "writes":[{"key_hash":"KEY","value_hash":"VALUE","deleted":false,"purged":false}],"metadata_writes":[]}],
                 "malformed":false,"next":"2:0"}
                 """;
-        assertThat(json.without(List.of("creator", "endorsers")).toString())
+        assertThat(json.without(List.of("creator", "endorsers", "block_hash", "previous_hash"))
+                        .toString())
                 .isEqualTo(expected.replace("\n", "")
                         .replace("\"ID\"", '"' + id + '"')
                         .replace("POLICY", Hex.of(copyFromUtf8("VALIDATION_PARAMETER")))
@@ -245,7 +255,7 @@ class ShowCommandTest {
         assertThat(export.json().at("/event/payload").asText()).isEqualTo(large);
         assertThat(show("--from=1").out().lines())
                 .allSatisfy(line -> assertThat(line).matches("(1:0| ) [ -~é😀]++"))
-                .hasSize(13);
+                .hasSize(14);
     }
 
     @Test
@@ -256,7 +266,13 @@ class ShowCommandTest {
         TransactionDraft badEvent = call(ChaincodeChanges.of("shop"));
         badEvent.action().setEvents(BINARY);
         ByteString noAction = badKeys.submitted(BINARY).toByteString();
-        commit(TxValidationCode.BAD_PAYLOAD, BINARY, ByteString.EMPTY, noAction, endorsed(badKeys), endorsed(badEvent));
+        commit(
+                TxValidationCode.BAD_PAYLOAD,
+                envelope(BINARY),
+                envelope(copyFromUtf8("x")),
+                noAction,
+                endorsed(badKeys),
+                endorsed(badEvent));
 
         List<ObjectNode> lines = show("--from=0", "--json").jsonLines();
 
@@ -325,11 +341,13 @@ class ShowCommandTest {
 
         failures.forEach((cause, failure) -> {
             peer.failure = failure;
-            CommandRun run = show("--from=1", "--json");
+            CommandRun run = show("--from=0", "--json");
 
             assertThat(run.exitCode()).isEqualTo(1);
-            assertThat(run.jsonLines()).hasSize(3);
-            assertThat(run.err()).contains(cause, "Resume with --from 2:0");
+            assertThat(run.jsonLines())
+                    .as("block 1 waits for the link from block 2")
+                    .hasSize(1);
+            assertThat(run.err()).contains(cause, "Resume with --from 1:0");
         });
     }
 
