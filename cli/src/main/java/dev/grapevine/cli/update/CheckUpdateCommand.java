@@ -1,14 +1,17 @@
 package dev.grapevine.cli.update;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Input;
 import dev.grapevine.cli.console.WrongUsage;
+import dev.grapevine.cli.ledger.ReleaseOption;
 import dev.grapevine.crypto.config.SignedUpdate;
 import dev.grapevine.crypto.msp.Lifetime;
-import dev.grapevine.crypto.wire.GoProtobuf;
+import dev.grapevine.crypto.release.FabricRules;
+import dev.grapevine.ledger.forecast.Forecast;
+import dev.grapevine.ledger.forecast.KnownChannel;
+import dev.grapevine.ledger.forecast.KnownMember;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,8 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.hyperledger.fabric.protos.common.ConfigUpdate;
-import org.hyperledger.fabric.protos.common.Envelope;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -30,13 +31,16 @@ import picocli.CommandLine.Parameters;
         name = "check-update",
         description = {
             "Show what a configuration update changes, who must sign it, and what stops working.",
-            "The exit code is 1 if the update is invalid or harmful. Missing signatures do not change it."
+            "The exit code is 1 if the update is invalid or harmful, and 3 if no rule can vouch for a part of it. Missing signatures do not change it."
         },
         mixinStandardHelpOptions = true)
 public final class CheckUpdateCommand implements Callable<Integer> {
+    private static final int UNCERTAIN = 3;
+
     @Parameters(
             paramLabel = "FILE",
-            description = "The update from 'configtxlator compute_update', or its envelope, signed or not.")
+            description =
+                    "The update from 'configtxlator compute_update', or its envelope, signed or not. It may be in base64.")
     private Path file = Path.of("");
 
     @Option(
@@ -53,20 +57,28 @@ public final class CheckUpdateCommand implements Callable<Integer> {
     private List<String> members = new ArrayList<>();
 
     @Mixin
+    private ReleaseOption releaseOption = new ReleaseOption();
+
+    @Mixin
     private ConnectionOptions node = new ConnectionOptions();
 
     @Override
     public Integer call() {
         List<KnownMember> given =
                 members.stream().map(CheckUpdateCommand::member).toList();
-        SignedUpdate update = read(file);
-        ChannelState state = configBlock != null
-                ? ChannelState.ofBlock(Input.block(configBlock), configBlock.toString())
-                : node.ask(connection ->
-                        ChannelState.ofPeer(connection, update.update().getChannelId()));
-        Forecast forecast = Forecast.of(state, update, given, Instant.now());
+        SignedUpdate update = UpdateFile.read(file);
+        String name = update.update().getChannelId();
+        Optional<FabricRules> release = releaseOption.releases().named(new ChannelId(name));
+        KnownChannel channel = configBlock != null
+                ? ChannelReader.ofBlock(configBlock, release)
+                : node.ask(connection -> ChannelReader.ofPeer(connection, name, release));
+        Forecast forecast = Forecast.of(channel, update, given, release, Instant.now());
         node.print(ForecastView.json(forecast), ForecastView.text(forecast));
-        return forecast.isInvalid() || forecast.isHarmful() ? ExitCode.SOFTWARE : ExitCode.OK;
+        return switch (forecast.result()) {
+            case OK -> ExitCode.OK;
+            case INVALID, HARMFUL -> ExitCode.SOFTWARE;
+            case UNCERTAIN -> UNCERTAIN;
+        };
     }
 
     private static KnownMember member(String argument) {
@@ -79,35 +91,5 @@ public final class CheckUpdateCommand implements Callable<Integer> {
             throw new CommandFailure(parts[1] + " is not a certificate in PEM");
         }
         return KnownMember.of(parts[0], pem, KnownMember.Source.GIVEN);
-    }
-
-    private static SignedUpdate read(Path file) {
-        ByteString bytes = Input.read(file);
-        return bare(bytes)
-                .or(() -> enveloped(bytes))
-                .filter(signed -> ChannelId.isLegal(signed.update().getChannelId()))
-                .orElseThrow(
-                        () -> new CommandFailure(
-                                file + " is not a configuration update for a channel;"
-                                        + " give the output of 'configtxlator compute_update', or its envelope in protobuf, not in JSON"));
-    }
-
-    /** An envelope has its payload in the place of the channel's name, and that is never a legal name. */
-    private static Optional<SignedUpdate> bare(ByteString bytes) {
-        try {
-            return Optional.of(GoProtobuf.parseComparable(ConfigUpdate.getDefaultInstance(), bytes))
-                    .filter(update -> ChannelId.isLegal(update.getChannelId()))
-                    .map(update -> new SignedUpdate(update, List.of()));
-        } catch (InvalidProtocolBufferException somethingElse) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<SignedUpdate> enveloped(ByteString bytes) {
-        try {
-            return SignedUpdate.read(Envelope.parseFrom(bytes)).accepted();
-        } catch (InvalidProtocolBufferException somethingElse) {
-            return Optional.empty();
-        }
     }
 }

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.base.Printable;
 import dev.grapevine.cli.console.Json;
-import dev.grapevine.cli.update.Forecast.Aftermath;
+import dev.grapevine.ledger.forecast.Forecast;
+import dev.grapevine.ledger.forecast.Forecast.Aftermath;
+import dev.grapevine.ledger.forecast.KnownMember;
+import dev.grapevine.ledger.forecast.Roster;
+import dev.grapevine.ledger.forecast.Signatures;
 import dev.grapevine.proto.PkiId;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,29 +20,37 @@ final class ForecastView {
 
     static String text(Forecast forecast) {
         List<String> lines = new ArrayList<>();
-        lines.add("Update of channel " + forecast.state().config().channel() + ", whose configuration is in block "
-                + forecast.state().configBlock());
+        lines.add("Update of channel " + forecast.channel().config().channel() + ", whose configuration is in block "
+                + forecast.channel().configBlock());
         section(lines, "Changes", changes(forecast));
         section(lines, "Signatures", signatures(forecast));
         section(lines, "Stops working as intended", forecast.outlook().intended());
         section(lines, "Harm", forecast.outlook().harms());
+        section(lines, "Uncertain", forecast.outlook().doubts());
         section(lines, "Not checked", forecast.outlook().unchecked());
         lines.add("");
-        if (forecast.isInvalid()) {
-            lines.add("INVALID: the orderers refuse this update: "
-                    + forecast.aftermath().rejection().detail());
-            return String.join("\n", lines);
-        }
-        List<String> locks = forecast.aftermath().value().locks();
-        lines.add(
-                locks.isEmpty() ? "The channel can still be changed afterwards." : "The channel is LOCKED afterwards:");
-        locks.forEach(lock -> lines.add("  " + Printable.of(lock)));
-        String when = forecast.signatures().missing().isEmpty() ? "" : " once it is signed";
-        lines.add(
-                forecast.isHarmful()
-                        ? "HARMFUL: the orderers accept this update" + when + ", but it does harm."
-                        : "OK: the orderers accept this update" + when + ", and no harm was found.");
+        forecast.isChangeable()
+                .ifPresent(can -> lines.add(
+                        can ? "The channel can still be changed afterwards." : "The channel is LOCKED afterwards:"));
+        forecast.outlook().locks().forEach(lock -> lines.add("  " + lock));
+        lines.add(forecast.result() + ": " + verdict(forecast));
         return String.join("\n", lines);
+    }
+
+    private static String verdict(Forecast forecast) {
+        String accepted = "the orderers accept this update"
+                + (forecast.signatures().missing().isEmpty() ? "" : " once it is signed");
+        return switch (forecast.result()) {
+            case INVALID ->
+                "the orderers refuse this update: "
+                        + Printable.of(forecast.aftermath().rejection().detail());
+            case HARMFUL -> accepted + ", but it does harm.";
+            case UNCERTAIN ->
+                forecast.aftermath().isAccepted()
+                        ? "no harm was found, but no rule vouches for the parts under 'Uncertain'."
+                        : "the configuration is older than the update expects; give the orderers' newest with --config-block.";
+            case OK -> accepted + ", and a rule has vouched for each change.";
+        };
     }
 
     private static List<String> changes(Forecast forecast) {
@@ -64,7 +76,7 @@ final class ForecastView {
         forecast.signatures()
                 .missing()
                 .forEach((policy, rest) -> lines.add(Printable.of(policy + " still needs " + rest)));
-        if (forecast.signatures().missing().isEmpty() && !forecast.isInvalid()) {
+        if (forecast.signatures().missing().isEmpty() && forecast.aftermath().isAccepted()) {
             lines.add("no further signature is needed");
         }
         return lines;
@@ -80,9 +92,9 @@ final class ForecastView {
 
     static ObjectNode json(Forecast forecast) {
         ObjectNode json = Json.object()
-                .put("channel", forecast.state().config().channel().name())
-                .put("config_block", forecast.state().configBlock())
-                .put("result", forecast.isInvalid() ? "invalid" : forecast.isHarmful() ? "harmful" : "ok");
+                .put("channel", forecast.channel().config().channel().name())
+                .put("config_block", forecast.channel().configBlock())
+                .put("result", word(forecast.result()));
         ArrayNode changes = json.putArray("changes");
         forecast.changes()
                 .forEach(change ->
@@ -93,8 +105,12 @@ final class ForecastView {
                     add(signatures, each.signer()).put("counts", each.fault().isEmpty());
             each.fault().ifPresent(why -> entry.put("reason", why));
         }
-        if (forecast.isInvalid()) {
+        if (forecast.result() == Forecast.Result.INVALID) {
             return json.put("reason", forecast.aftermath().rejection().detail());
+        }
+        forecast.outlook().doubts().forEach(json.putArray("uncertain")::add);
+        if (!forecast.aftermath().isAccepted()) {
+            return json;
         }
         ArrayNode missing = json.putArray("missing_signatures");
         forecast.signatures()
@@ -104,17 +120,23 @@ final class ForecastView {
         forecast.outlook().intended().forEach(json.putArray("intended")::add);
         forecast.outlook().harms().forEach(json.putArray("harm")::add);
         forecast.outlook().unchecked().forEach(json.putArray("not_checked")::add);
+        json.put("changeable", forecast.isChangeable().orElse(null));
+        forecast.outlook().locks().forEach(json.putArray("locks")::add);
         addAftermath(json, forecast.aftermath().value());
         return json;
     }
 
     private static void addAftermath(ObjectNode json, Aftermath aftermath) {
-        json.put("changeable", aftermath.locks().isEmpty());
-        aftermath.locks().forEach(json.putArray("locks")::add);
         ArrayNode identities = json.putArray("identities");
         Roster roster = aftermath.roster();
         for (KnownMember member : roster.members()) {
-            ObjectNode entry = add(identities, member).put("source", word(member.source()));
+            ObjectNode entry = add(identities, member)
+                    .put(
+                            "source",
+                            word(
+                                    member.source() == KnownMember.Source.BLOCK_SIGNER
+                                            ? KnownMember.Source.ORDERER
+                                            : member.source()));
             member.rights(roster.before()).stream()
                     .map(ForecastView::word)
                     .forEach(entry.putArray("rights_before")::add);

@@ -2,94 +2,125 @@ package dev.grapevine.cli.update;
 
 import static dev.grapevine.crypto.generate.ConfigEdits.all;
 import static dev.grapevine.crypto.generate.ConfigEdits.in;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.generate.BftEdits;
 import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.msp.NodeRole;
-import dev.grapevine.crypto.policy.SignaturePolicy;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Capabilities;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
-import org.hyperledger.fabric.protos.common.ConfigValue;
-import org.hyperledger.fabric.protos.common.MSPPrincipal;
-import org.hyperledger.fabric.protos.common.Orderers;
-import org.hyperledger.fabric.protos.orderer.ConsensusType;
 import org.hyperledger.fabric.protos.orderer.smartbft.Options.Rotation;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Updates of a channel with BFT orderers. */
+/** Updates of a channel with four BFT orderers. */
 @Tag("slow")
 class CheckBftUpdateTest extends CheckedChannel {
+    @BeforeEach
+    void migrate() {
+        commitFourOrderers();
+        commit(switchToBft());
+    }
+
+    private static UnaryOperator<ConfigGroup> fifth(int id, IssuedCertificate identity) {
+        var tls = consenter(ORDERERS, "orderer4");
+        return BftEdits.consenters(mapping -> mapping.addConsenterMappingBuilder()
+                .setId(id)
+                .setHost("orderer4")
+                .setPort(7050)
+                .setMspId(ORDERERS.mspId())
+                .setIdentity(identity.pem())
+                .setClientTlsCert(tls.getClientTlsCert())
+                .setServerTlsCert(tls.getServerTlsCert()));
+    }
+
     @Test
-    void demandsThatBlockValidationFollowsTheBftConsenters() throws IOException {
-        List<IssuedCertificate> four = Stream.of("a", "b", "c", "d")
-                .map(host -> ORDERERS.material().authority().issueIdentity(host, NodeRole.ORDERER))
-                .toList();
-        List<IssuedCertificate> three = four.subList(0, 3);
-        commit(
-                all(List.of(
-                        ConfigEdits.capability("V3_0"),
-                        bft(Rotation.ROTATION_OFF),
-                        bftConsenters(three),
-                        quorum(2, three))),
-                ORDERERS.signer(ORDERERS.admin()),
-                ADMIN1,
-                ADMIN2);
+    void demandsThatBlockValidationFollowsTheConsenters() throws IOException {
+        UnaryOperator<ConfigGroup> addition =
+                fifth(5, ORDERERS.material().authority().issueIdentity("orderer4", NodeRole.ORDERER));
 
-        assertRefused("BlockValidation must demand 3 of the 4 consenters", bftConsenters(four));
-        assertRefused("leader rotation", bft(Rotation.ROTATION_ON));
-        assertResult("OK", unsigned(all(List.of(bftConsenters(four), quorum(3, four)))));
-        List<IssuedCertificate> withStranger =
-                Stream.concat(three.stream(), Stream.of(ORG1.peer())).toList();
-        assertHarm("cannot sign blocks", all(List.of(bftConsenters(withStranger), quorum(3, withStranger))));
+        assertThat(assertResult("OK", unsigned(addition))).contains("the quorum is 4 of 5");
+        assertRefused(
+                "BlockValidation must demand 4 of the 5 consenters",
+                all(List.of(addition, BftEdits.blockValidation(3))));
+        assertOk(BftEdits.consenters(mapping -> mapping.removeConsenterMapping(3)));
     }
 
-    private static UnaryOperator<ConfigGroup> bft(Rotation rotation) {
-        ByteString metadata = org.hyperledger.fabric.protos.orderer.smartbft.Options.newBuilder()
-                .setLeaderRotation(rotation)
-                .build()
-                .toByteString();
+    @Test
+    void findsConsentersThatCannotTakePart() throws IOException {
+        IssuedCertificate good = ORDERERS.material().authority().issueIdentity("orderer4", NodeRole.ORDERER);
+
+        assertHarm("cannot sign blocks", fifth(5, ORG1.peer()));
+        assertHarm("its ID is 0", fifth(0, good));
+        assertLocked("another consenter has the same ID", fifth(4, good));
+        assertLocked("the same identity's key", fifth(5, NODES.get(0)));
+        assertUncertain("is a client's, a peer's or an administrator's", fifth(5, ORDERERS.admin()));
+        assertLocked(
+                "the ID of no MSP",
+                BftEdits.consenters(
+                        mapping -> mapping.getConsenterMappingBuilder(3).setMspId("Orderer")));
+        assertHarm(
+                "is not for orderer9",
+                BftEdits.consenters(
+                        mapping -> mapping.getConsenterMappingBuilder(3).setHost("orderer9")));
+        assertUncertain(
+                "only 0 of them work as before",
+                BftEdits.consenters(
+                        mapping -> mapping.getConsenterMappingBuilderList().forEach(each -> each.setPort(7060))));
+    }
+
+    @Test
+    void seesThatARevocationEndsAConsenter() throws IOException {
+        name(ORDERERS, ORDERERS.admin());
+
+        assertHarm("the consenter orderer1:7050 cannot take part", revoking(NODES.subList(1, 2)));
+        assertLocked("only 2 consenters can take part", revoking(NODES.subList(1, 3)));
+    }
+
+    private static UnaryOperator<ConfigGroup> revoking(List<IssuedCertificate> nodes) {
         return in(
                 "Orderer",
+                in(
+                        "OrdererOrg",
+                        ConfigEdits.msp(msp -> msp.addRevocationList(
+                                Revocation.list(ORDERERS.material().authority(), nodes)))));
+    }
+
+    @Test
+    void judgesTheOptionsAsTheyAreInForce() throws IOException {
+        assertOk(BftEdits.options(options -> options.setRequestPoolSize(5_000).setRequestBatchMaxCount(0)));
+        assertRefused(
+                "leader rotation",
+                BftEdits.options(options ->
+                        options.setLeaderRotation(Rotation.ROTATION_ON).setDecisionsPerLeader(3)));
+        assertRefused(
+                "request_forward_timeout exceeds request_complain_timeout",
+                BftEdits.options(options -> options.setRequestComplainTimeout("1s")));
+        assertRefused("at least its number of transactions", ConfigEdits.batchCount(Integer.MAX_VALUE));
+        assertUncertain(
+                "leader_heartbeat_timeout: 1ms is outside",
+                BftEdits.options(options -> options.setLeaderHeartbeatTimeout("1ms")));
+        assertLocked("request_max_bytes is 2000", BftEdits.options(options -> options.setRequestMaxBytes(2_000)));
+        assertLocked(
+                "request_max_bytes above absolute_max_bytes",
+                BftEdits.options(options -> options.setRequestMaxBytes(1 << 30)));
+    }
+
+    @Test
+    void needsTheEndpointsOfAQuorumAndTheCapability() throws IOException {
+        assertOk(ConfigEdits.ordererEndpoints("orderer0:7050", "orderer1:7050", "orderer2:7050"));
+        assertHarm("it must reach 3 BFT orderers", ConfigEdits.ordererEndpoints("orderer0:7050"));
+        assertHarm(
+                "only with the channel capability V3_0",
                 ConfigEdits.value(
-                        "ConsensusType",
-                        ConsensusType.parser(),
-                        old -> old.toBuilder()
-                                .setType("BFT")
-                                .setMetadata(metadata)
-                                .build()));
-    }
-
-    private static UnaryOperator<ConfigGroup> bftConsenters(List<IssuedCertificate> members) {
-        Orderers.Builder mapping = Orderers.newBuilder();
-        for (IssuedCertificate member : members) {
-            mapping.addConsenterMappingBuilder()
-                    .setId(members.indexOf(member) + 1)
-                    .setMspId(ORDERERS.mspId())
-                    .setIdentity(member.pem());
-        }
-        ConfigValue value = ConfigValue.newBuilder()
-                .setModPolicy("Admins")
-                .setValue(mapping.build().toByteString())
-                .build();
-        return in(
-                "Orderer",
-                group -> group.toBuilder().putValues("Orderers", value).build());
-    }
-
-    private static UnaryOperator<ConfigGroup> quorum(int needed, List<IssuedCertificate> members) {
-        List<MSPPrincipal> principals = members.stream()
-                .map(member -> MSPPrincipal.newBuilder()
-                        .setPrincipalClassification(MSPPrincipal.Classification.IDENTITY)
-                        .setPrincipal(KnownMember.of(ORDERERS.mspId(), member.pem(), KnownMember.Source.ORDERER)
-                                .identity()
-                                .toByteString())
-                        .build())
-                .toList();
-        return in("Orderer", ConfigEdits.policy("BlockValidation", SignaturePolicy.outOf(needed, principals)));
+                        "Capabilities",
+                        Capabilities.parser(),
+                        old -> old.toBuilder().removeCapabilities("V3_0").build()));
     }
 }

@@ -41,7 +41,8 @@ class CheckMspUpdateTest extends CheckedChannel {
         UnaryOperator<ConfigGroup> replacement = ORG3.trusts(ORG3.nextCa().own().pem());
 
         assertThat(assertResult("HARMFUL", unsigned(replacement)))
-                .contains("nobody can change /Channel/Application/Org3 and", "The channel can still be changed");
+                .contains("nobody can change /Channel/Application/Org3 and")
+                .doesNotContain("LOCKED");
         commit(replacement);
         assertResult("OK", unsigned(ConfigEdits.batchCount(20)));
     }
@@ -54,6 +55,9 @@ class CheckMspUpdateTest extends CheckedChannel {
         SigningIdentity newAdmin = ORG2.signer(ORG2.nextCa().issueIdentity("Admin2", NodeRole.ADMIN));
 
         assertThat(assertResult("HARMFUL", signed(ORG2.trusts(next), ADMIN2))).contains("LOCKED");
+        assertThat(assertResult("UNCERTAIN", signed(ORG2.trusts(next), newAdmin)))
+                .contains("none of its peers is known");
+        name(ORG2, ORG2.nextCa().issueIdentity("peer1", NodeRole.PEER));
         assertThat(assertResult("OK", signed(ORG2.trusts(next), newAdmin)))
                 .contains("whether further identities of Org2MSP");
         name(ORG2, ORG2.peer());
@@ -105,8 +109,7 @@ class CheckMspUpdateTest extends CheckedChannel {
     void saysThatACrlMayRevokeTheOnlyAdministrator() throws IOException {
         name(ORG2, ORG2.peer());
 
-        assertThat(assertResult("OK", unsigned(ORG2.revokes(ORG2.admin()))))
-                .contains("whether Org2MSP keeps an administrator");
+        assertUncertain("no administrator is known who stays valid", ORG2.revokes(ORG2.admin()));
         assertThat(assertResult("HARMFUL", signed(ORG2.revokes(ORG2.admin()), ADMIN2)))
                 .contains("LOCKED");
     }
@@ -129,6 +132,7 @@ class CheckMspUpdateTest extends CheckedChannel {
         commit(all(List.of(ORG2.revokes(ORG2.client()), ORG2.trusts(ORG2.root(), next))));
         SigningIdentity newAdmin = ORG2.signer(ORG2.nextCa().issueIdentity("Admin2", NodeRole.ADMIN));
 
+        name(ORG2, ORG2.nextCa().issueIdentity("peer1", NodeRole.PEER));
         assertResult("OK", signed(ORG2.trusts(next), newAdmin));
         commit(ORG2.trusts(next), newAdmin);
         ByteString foreign = Revocation.list(ORG1.material().authority(), List.of(ORG1.client()));
@@ -142,6 +146,24 @@ class CheckMspUpdateTest extends CheckedChannel {
         assertResult("OK", signed(renewal, ADMIN2));
         commit(ORG2.revokes(ORG2.client()));
         assertHarm("a CRL that revokes nobody", renewal);
+    }
+
+    @Test
+    void cannotVouchForUnseenTlsCertificatesOrOrderers() throws IOException {
+        ByteString next = ORG2.nextCa().own().pem();
+        assertOk(ORG2.editsMsp(msp -> msp.addTlsRootCerts(next)));
+        commit(ORG2.editsMsp(msp -> msp.addTlsRootCerts(next)));
+        name(ORDERERS, ORDERERS.admin());
+        ByteString crl = Revocation.list(ORDERERS.material().authority(), List.of(ORDERERS.client()));
+        UnaryOperator<ConfigGroup> revocation = ConfigEdits.in(
+                "Orderer", ConfigEdits.in("OrdererOrg", ConfigEdits.msp(msp -> msp.addRevocationList(crl))));
+
+        assertUncertain(
+                "cannot see who still uses it",
+                ORG2.editsMsp(msp -> msp.clearTlsRootCerts().addTlsRootCerts(next)));
+        assertUncertain("not all of its orderers are known", revocation);
+        name(ORDERERS, NODES.getFirst());
+        assertOk(revocation);
     }
 
     @Test

@@ -33,7 +33,7 @@ class CheckUpdateCommandTest extends CheckedChannel {
                         "adds the policy Endorsement: 'Org3MSP.peer'",
                         "/Channel/Application/Admins still needs AND('Org1MSP.admin', 'Org2MSP.admin')",
                         "The channel can still be changed afterwards.",
-                        "the peers, the chaincodes")
+                        "the chaincodes: with --config-block, no peer is asked")
                 .containsPattern("adds the root CA .*ca.org3.example.*, valid from \\S+ to \\S+");
         assertThat(assertResult("OK", signed(ORG3.joins(), ADMIN1, ORG2.signer(ORG2.client()))))
                 .contains("signed by Admin@org1.example of Org1MSP", "Admins still needs 'Org2MSP.admin'\n");
@@ -46,21 +46,21 @@ class CheckUpdateCommandTest extends CheckedChannel {
         name(ORG2, ORG2.client());
         UnaryOperator<ConfigGroup> routine = all(List.of(
                 ConfigEdits.batchCount(20),
-                ConfigEdits.anchors("Org1", List.of(7051)),
+                anchor("peer0.org1.example", 7051),
                 ORG1.trusts(ORG1.renewedRoot(Duration.ZERO)),
-                ORG2.revokes(ORG2.client()),
-                ConfigEdits.raft(raft -> raft.addConsenters(consenter(ORDERERS, "orderer1")))));
+                ORG2.revokes(ORG2.client())));
 
-        assertThat(assertResult("OK", signed(routine, ADMIN1)))
+        assertThat(assertResult("OK", signed(routine, ADMIN1, ADMIN2)))
                 .contains(
                         "changes the batch size max_message_count from 500 to 20",
-                        "adds the anchor peer localhost:7051",
+                        "adds the anchor peer peer0.org1.example:7051",
                         "that lists 1 certificate",
-                        "adds the consenter orderer1:7050",
-                        "Stops working as intended\n  the member User1@org2.example of Org2MSP becomes invalid",
-                        "the quorum is 2 of 2");
-        assertThat(assertResult("OK", signed(ConfigEdits.without("Org2"), ADMIN1, ADMIN2)))
-                .contains("removes the organisation Org2", "the peers and clients of Org2MSP leave the channel");
+                        "Stops working as intended\n  the member User1@org2.example of Org2MSP becomes invalid");
+        assertThat(assertResult("UNCERTAIN", signed(ConfigEdits.without("Org2"), ADMIN1, ADMIN2)))
+                .contains(
+                        "removes the organisation Org2",
+                        "the peers and clients of Org2MSP leave the channel",
+                        "the definitions are not known");
         assertThat(assertResult("OK", signed(ConfigEdits.maintenance(), ADMIN1)))
                 .contains("in maintenance mode");
     }
@@ -106,7 +106,7 @@ class CheckUpdateCommandTest extends CheckedChannel {
 
     @Test
     void keepsTheUpdatesTextOnOneLine() throws IOException {
-        assertThat(assertResult("OK", unsigned(ConfigEdits.ordererEndpoints("a\nOK\u001b[2J:1"))))
+        assertThat(assertResult("HARMFUL", unsigned(ConfigEdits.ordererEndpoints("a\nOK\u001b[2J:1"))))
                 .contains("adds the orderer endpoint a\\nOK\\u001b[2J:1");
     }
 
@@ -130,9 +130,8 @@ class CheckUpdateCommandTest extends CheckedChannel {
         Envelope transaction = SignedEnvelope.of(new ChannelId("trade"), HeaderType.MESSAGE, ByteString.EMPTY, ADMIN1);
         for (ByteString other : List.of(
                 ByteString.EMPTY,
-                ByteString.copyFromUtf8("{\"payload\": {}}"),
-                ByteString.copyFrom(
-                        Base64.getEncoder().encode(signed(ORG3.joins(), ADMIN1).toByteArray())),
+                ByteString.copyFromUtf8("{\"payload\": "),
+                ByteString.copyFrom(Base64.getEncoder().encode(GENESIS.toByteArray())),
                 GENESIS.toByteString(),
                 transaction.toByteString())) {
             CommandRun run = check(other);

@@ -6,11 +6,14 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.SignedUpdate;
+import dev.grapevine.crypto.generate.BftEdits;
 import dev.grapevine.crypto.generate.ChangingOrganisation;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.ConfigChange;
+import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
@@ -20,15 +23,19 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
+import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.orderer.etcdraft.ConfigMetadata;
 import org.hyperledger.fabric.protos.orderer.etcdraft.Consenter;
 import org.hyperledger.fabric.protos.orderer.etcdraft.Options;
+import org.hyperledger.fabric.protos.peer.AnchorPeer;
+import org.hyperledger.fabric.protos.peer.AnchorPeers;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A channel of two organisations, whose configuration the command reads from a file. */
@@ -39,6 +46,10 @@ abstract class CheckedChannel {
     static final ChangingOrganisation ORDERERS = new ChangingOrganisation("Orderer");
     static final SigningIdentity ADMIN1 = ORG1.signer(ORG1.admin());
     static final SigningIdentity ADMIN2 = ORG2.signer(ORG2.admin());
+    static final List<String> HOSTS = List.of("orderer0", "orderer1", "orderer2", "orderer3");
+    static final List<IssuedCertificate> NODES = HOSTS.stream()
+            .map(host -> ORDERERS.material().authority().issueIdentity(host, NodeRole.ORDERER))
+            .toList();
     static final Block GENESIS = genesis();
 
     @TempDir
@@ -76,7 +87,7 @@ abstract class CheckedChannel {
                 .build();
     }
 
-    private ConfigChange change(UnaryOperator<ConfigGroup> edit) {
+    ConfigChange change(UnaryOperator<ConfigGroup> edit) {
         ChannelConfig config =
                 ChannelConfig.ofBlock(block, SignatureProvider.bouncyCastle()).value();
         return ConfigChange.between(config, edit.apply(config.message().getChannelGroup()));
@@ -104,6 +115,35 @@ abstract class CheckedChannel {
         return change(edit).signedBy(List.of(signers)).toByteString();
     }
 
+    /** Gives the channel four Raft consenters with their endpoints, and the capability V3_0. */
+    void commitFourOrderers() {
+        commit(ConfigEdits.all(List.of(
+                ConfigEdits.capability("V3_0"),
+                ConfigEdits.raft(
+                        raft -> HOSTS.stream().skip(1).forEach(host -> raft.addConsenters(consenter(ORDERERS, host)))),
+                ConfigEdits.ordererEndpoints(
+                        HOSTS.stream().map(host -> host + ":7050").toArray(String[]::new)))));
+    }
+
+    static UnaryOperator<ConfigGroup> switchToBft() {
+        return BftEdits.switchFromRaft(
+                ORDERERS.mspId(), NODES.stream().map(IssuedCertificate::pem).toList());
+    }
+
+    static UnaryOperator<ConfigGroup> anchor(String host, int port) {
+        AnchorPeers anchors = AnchorPeers.newBuilder()
+                .addAnchorPeers(AnchorPeer.newBuilder().setHost(host).setPort(port))
+                .build();
+        return ORG1.edits(group -> group.toBuilder()
+                .putValues(
+                        "AnchorPeers",
+                        ConfigValue.newBuilder()
+                                .setModPolicy("Admins")
+                                .setValue(anchors.toByteString())
+                                .build())
+                .build());
+    }
+
     void name(ChangingOrganisation organisation, IssuedCertificate member) throws IOException {
         Path file = Files.write(
                 folder.resolve(options.size() + ".pem"), member.pem().toByteArray());
@@ -123,12 +163,24 @@ abstract class CheckedChannel {
         assertThat(run.out().lines().reduce((first, last) -> last).orElse(run.err()))
                 .as(run.out())
                 .startsWith(result);
-        assertThat(run.exitCode()).isEqualTo(result.equals("OK") ? 0 : 1);
+        assertThat(run.exitCode()).isEqualTo(Map.of("OK", 0, "UNCERTAIN", 3).getOrDefault(result, 1));
         return run.out();
     }
 
     void assertHarm(String text, UnaryOperator<ConfigGroup> edit) throws IOException {
         assertThat(assertResult("HARMFUL", unsigned(edit))).contains(text);
+    }
+
+    void assertOk(UnaryOperator<ConfigGroup> edit) throws IOException {
+        assertResult("OK", unsigned(edit));
+    }
+
+    void assertUncertain(String text, UnaryOperator<ConfigGroup> edit) throws IOException {
+        assertThat(assertResult("UNCERTAIN", unsigned(edit))).contains(text).doesNotContain("can still be changed");
+    }
+
+    void assertLocked(String text, UnaryOperator<ConfigGroup> edit) throws IOException {
+        assertThat(assertResult("HARMFUL", unsigned(edit))).contains(text, "The channel is LOCKED");
     }
 
     void assertRefused(String text, UnaryOperator<ConfigGroup> edit) throws IOException {

@@ -34,6 +34,8 @@ final class ApplicationReader {
         values.read(ACLS, ACLs.parser())
                 .getAclsMap()
                 .forEach((resource, policy) -> acls.put(resource, policy.getPolicyRef()));
+        // Go falls back to the default for an ACL that names no policy.
+        acls.values().removeIf(String::isEmpty);
         SortedMap<String, ApplicationSection.Organisation> organisations = new TreeMap<>();
         SortedMap<String, MspId> mspIds = new TreeMap<>();
         for (Map.Entry<String, ConfigGroup> entry : group.getGroupsMap().entrySet()) {

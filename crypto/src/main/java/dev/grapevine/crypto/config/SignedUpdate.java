@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.config;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.wire.GoProtobuf;
@@ -29,14 +30,26 @@ public record SignedUpdate(ConfigUpdate update, List<SignedData> signatures) {
             if (!payload.hasHeader() || type != HeaderType.CONFIG_UPDATE_VALUE) {
                 return Verdict.rejected("no-config-update", "the update is an envelope of type " + type);
             }
-            ConfigUpdateEnvelope signed =
-                    GoProtobuf.parse(ConfigUpdateEnvelope.getDefaultInstance(), payload.getData());
+            return readContent(payload.getData());
+        } catch (InvalidProtocolBufferException e) {
+            return malformed(e);
+        }
+    }
+
+    /** Reads a serialised common.ConfigUpdateEnvelope. */
+    public static Verdict<SignedUpdate> readContent(ByteString bytes) {
+        try {
+            ConfigUpdateEnvelope signed = GoProtobuf.parse(ConfigUpdateEnvelope.getDefaultInstance(), bytes);
             return Verdict.accepted(new SignedUpdate(
                     GoProtobuf.parseComparable(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate()),
                     signatures(signed)));
         } catch (InvalidProtocolBufferException e) {
-            return Verdict.rejected("malformed-config-update", String.valueOf(e.getMessage()));
+            return malformed(e);
         }
+    }
+
+    private static Verdict<SignedUpdate> malformed(InvalidProtocolBufferException e) {
+        return Verdict.rejected("malformed-config-update", String.valueOf(e.getMessage()));
     }
 
     private static List<SignedData> signatures(ConfigUpdateEnvelope signed) throws InvalidProtocolBufferException {

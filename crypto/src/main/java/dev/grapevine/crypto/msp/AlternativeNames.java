@@ -3,14 +3,19 @@ package dev.grapevine.crypto.msp;
 import static dev.grapevine.crypto.sign.DerCursor.SEQUENCE;
 import static dev.grapevine.crypto.sign.DerCursor.demand;
 
+import com.google.common.base.Ascii;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.names.AddressRanges;
 import dev.grapevine.crypto.names.HostSyntax;
 import dev.grapevine.crypto.names.UriSyntax;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The subject alternative names of the four kinds that Go knows.
@@ -24,6 +29,11 @@ public record AlternativeNames(
     static final int DNS = 0x82;
     static final int URI = 0x86;
     static final int ADDRESS = 0x87;
+
+    private static final String LABEL = "[a-z0-9_][a-z0-9_-]*";
+    private static final Pattern HOST_NAME = Pattern.compile(LABEL + "(?:\\." + LABEL + ")*+\\.?");
+    private static final Pattern NAME_IN_CERTIFICATE =
+            Pattern.compile("(?:\\*\\.)?" + LABEL + "(?:\\." + LABEL + ")*+");
 
     static AlternativeNames of(ByteString der) throws RefusedException {
         AlternativeNames names =
@@ -46,6 +56,44 @@ public record AlternativeNames(
             }
         }
         return names;
+    }
+
+    /**
+     * Whether these names cover a host, as Go's {@code x509.VerifyHostname} judges. An IP address must be among the addresses, and a name among
+     * the DNS names; there a first label of {@code *} stands for any one label. Names that are no host names must be equal but for capitals.
+     *
+     * @param host an IPv6 address may stand in brackets
+     */
+    public boolean hasHost(String host) {
+        String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        boolean isAddress = HostSyntax.isIpv4(bare) || HostSyntax.isIpv6(bare);
+        return isAddress
+                ? ipAddresses().contains(InetAddress.ofLiteral(bare))
+                : dnsNames.stream().anyMatch(name -> isSame(Ascii.toLowerCase(name), Ascii.toLowerCase(host)));
+    }
+
+    private static boolean isSame(String pattern, String host) {
+        if (!HOST_NAME.matcher(host).matches()
+                || !NAME_IN_CERTIFICATE.matcher(pattern).matches()) {
+            return !host.isEmpty() && !host.equals(".") && pattern.equals(host);
+        }
+        String known = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+        int dot = known.indexOf('.');
+        return pattern.startsWith("*")
+                ? pattern.substring(1).equals(dot < 0 ? "" : known.substring(dot))
+                : pattern.equals(known);
+    }
+
+    public List<InetAddress> ipAddresses() {
+        return addresses.stream().map(AlternativeNames::address).toList();
+    }
+
+    private static InetAddress address(ByteString bytes) {
+        try {
+            return InetAddress.getByAddress(bytes.toByteArray());
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("the parser admits only addresses of 4 and 16 bytes", e);
+        }
     }
 
     boolean hasMappedAddress() {

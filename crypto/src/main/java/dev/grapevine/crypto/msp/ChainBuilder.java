@@ -67,6 +67,11 @@ public final class ChainBuilder {
                 List.of());
     }
 
+    /** Returns the public key of a certificate. Both are in DER. */
+    public static ByteString publicKeyInfo(ByteString certificate) throws RefusedException {
+        return Certificate.ofDer(certificate).publicKeyInfo();
+    }
+
     /** Returns the alternative names of a certificate in DER. They are the ones that name constraints bind, whatever another parser finds. */
     public static Optional<AlternativeNames> alternativeNames(ByteString certificate) throws RefusedException {
         return Certificate.ofDer(certificate).extensions().alternativeNames();

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
+import org.hyperledger.fabric.protos.msp.FabricOUIdentifier;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.slf4j.Logger;
@@ -149,6 +150,10 @@ public final class Msp {
                 .flatMap(list -> list.whyIgnored(cas()).stream())
                 .findFirst()
                 .map(why -> "a CRL that revokes nobody, because " + why);
+    }
+
+    List<FabricOUIdentifier> requiredUnits() {
+        return config.getOrganizationalUnitIdentifiersList();
     }
 
     /** Returns the certificates of the listed administrators in PEM. */

@@ -80,6 +80,34 @@ public record MspChange(Msp before, Msp after) {
                 .toList();
     }
 
+    /** Returns the TLS intermediate CAs that are missing afterwards, also in a renewed form. */
+    public List<Lifetime> removedTlsIntermediates() {
+        return before.tls().all().stream()
+                .filter(ca -> !before.tls().roots().contains(ca)
+                        && after.tls().counterpart(ca).isEmpty())
+                .map(Lifetime::of)
+                .toList();
+    }
+
+    /** Whether a CRL revokes a certificate that none has revoked before. */
+    public boolean revokesMore() {
+        return after.authorities().revocations().stream()
+                .anyMatch(list -> list.whyIgnored(after.cas()).isEmpty()
+                        && !list.isCoveredBy(before.authorities().revocations(), after.cas()));
+    }
+
+    /** Whether a member that was valid may lack an OU that the MSP demands afterwards. */
+    public boolean demandsFurtherUnits() {
+        NodeOus was = before.rules().nodeOus();
+        NodeOus now = after.rules().nodeOus();
+        var required = after.requiredUnits();
+        return (now.enforced()
+                        && !(was.enforced()
+                                && now.units().keySet().containsAll(was.units().keySet())))
+                || (!required.isEmpty()
+                        && (before.requiredUnits().isEmpty() || !required.containsAll(before.requiredUnits())));
+    }
+
     /** Whether a CA that stays has revoked a certificate that no CRL lists afterwards. */
     public boolean endsRevocation() {
         return before.authorities().revocations().stream()

@@ -221,7 +221,7 @@ public final class ConfigEdits {
                 .build();
     }
 
-    private static ConfigGroup put(ConfigGroup group, String name, MessageLite value) {
+    static ConfigGroup put(ConfigGroup group, String name, MessageLite value) {
         ConfigValue old = group.getValuesOrDefault(
                 name, ConfigValue.newBuilder().setModPolicy("Admins").build());
         return group.toBuilder()
@@ -229,11 +229,11 @@ public final class ConfigEdits {
                 .build();
     }
 
-    private static <M> M parse(Parser<M> parser, ConfigValue value) {
+    static <M> M parse(Parser<M> parser, ConfigValue value) {
         return parse(parser, value.getValue());
     }
 
-    private static <M> M parse(Parser<M> parser, ByteString bytes) {
+    static <M> M parse(Parser<M> parser, ByteString bytes) {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {

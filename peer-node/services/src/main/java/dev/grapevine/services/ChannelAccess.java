@@ -8,6 +8,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.configuration.Resources;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -15,7 +16,6 @@ import dev.grapevine.services.AccessControl.LocalRole;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -24,26 +24,6 @@ import java.util.function.BiConsumer;
  * do not look at a clock, so every check here also refuses an expired certificate.
  */
 public final class ChannelAccess implements AccessControl, Access {
-    private static final String APPLICATION = "/Channel/Application/";
-    private static final String WRITERS = APPLICATION + "Writers";
-
-    /**
-     * The resources that a Go peer does not have. A channel's ACLs were written without them in mind, so they default to the policy for block
-     * events, which disclose the same data.
-     */
-    private static final String OWN_RESOURCES = "grapevine/";
-
-    /** The resources whose default policy is not the channel's readers. */
-    private static final Map<String, String> DEFAULTS = Map.of(
-            "discovery", WRITERS,
-            "gateway/Submit", WRITERS,
-            "peer/Propose", WRITERS,
-            "peer/ChaincodeToChaincode", WRITERS,
-            "_lifecycle/CheckCommitReadiness", WRITERS,
-            "_lifecycle/CommitChaincodeDefinition", WRITERS,
-            "_lifecycle/QueryChaincodeDefinition", WRITERS,
-            "_lifecycle/QueryChaincodeDefinitions", WRITERS);
-
     private final NetworkTrust trust;
     private final Clock clock;
     private final ByteString self;
@@ -155,7 +135,7 @@ public final class ChannelAccess implements AccessControl, Access {
                     "no-channel", resource + " belongs to a channel, and no channel of this peer is named"));
         }
         ChannelConfig config = found.get();
-        return logged(channel, resource, identity, grants.refusal(config, policy(config, resource), identity))
+        return logged(channel, resource, identity, grants.refusal(config, Resources.policy(config, resource), identity))
                 .map(why -> unsatisfied(config, resource, why));
     }
 
@@ -176,7 +156,8 @@ public final class ChannelAccess implements AccessControl, Access {
     public Optional<Rejection> checkChannelAgain(ChannelId channel, String resource, SignedData caller) {
         Verdict<MspIdentity> verdict = trust.evaluate(
                 channel,
-                (config, signer) -> grants.refusal(config, policy(config, resource), caller.identity(), signer),
+                (config, signer) ->
+                        grants.refusal(config, Resources.policy(config, resource), caller.identity(), signer),
                 caller);
         return logged(channel.name(), resource, caller.identity(), refusal(verdict))
                 .map(why -> trust.config(channel)
@@ -186,7 +167,7 @@ public final class ChannelAccess implements AccessControl, Access {
     }
 
     private static Rejection unsatisfied(ChannelConfig config, String resource, Rejection why) {
-        String policy = policy(config, resource);
+        String policy = Resources.policy(config, resource);
         return reworded(
                 why,
                 config.application().acls().containsKey(resource)
@@ -204,16 +185,6 @@ public final class ChannelAccess implements AccessControl, Access {
                 .flatMap(config ->
                         config.msps().deserializeAny(caller.identity()).accepted())
                 .map(MspIdentity::notAfter);
-    }
-
-    private static String policy(ChannelConfig config, String resource) {
-        String named = config.application().acls().get(resource);
-        if (named != null) {
-            return named.startsWith("/") ? named : APPLICATION + named;
-        }
-        return resource.startsWith(OWN_RESOURCES)
-                ? policy(config, ServedChannel.BLOCK_EVENTS)
-                : DEFAULTS.getOrDefault(resource, ChannelConfig.READERS);
     }
 
     private Optional<Rejection> refusal(Verdict<? extends MspIdentity> verdict) {

@@ -33,7 +33,9 @@ class CapabilityTest {
                     "the Go peer says the same, and ends",
                     () -> network.peer0().log().says("Application capability V9_9 is required but not supported"));
             assertThat(node.height()).as("it goes on serving what it has").isEqualTo(2);
-            assertThat(node.health()).contains("V9_9");
+            Await.until(
+                    "the next round of health checks has the capability",
+                    () -> node.health().contains("V9_9"));
         }
     }
 }

@@ -126,6 +126,13 @@ public final class FabricNetwork implements AutoCloseable {
                         "-profile=Lab",
                         "-channelID=" + name,
                         "-outputBlock=" + genesis));
+        joinOrderers(name, genesis);
+        return genesis;
+    }
+
+    /** Has all orderers join a channel. */
+    public void joinOrderers(String name, Path genesis) {
+        FabricPrograms programs = script.programs();
         Path admin = orderers().user("Admin");
         for (String orderer : ordering.names()) {
             Command.succeed(
@@ -142,7 +149,6 @@ public final class FabricNetwork implements AutoCloseable {
                             "--client-cert=" + admin.resolve("tls/client.crt"),
                             "--client-key=" + admin.resolve("tls/client.key")));
         }
-        return genesis;
     }
 
     /** Fabric's {@code peer} command as the administrator of an organisation. */

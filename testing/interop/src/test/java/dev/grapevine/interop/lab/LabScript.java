@@ -41,6 +41,8 @@ record LabScript(FabricPrograms programs, Path folder, Map<String, String> envir
         all.put("LAB_STOCK", Boolean.toString(STOCK));
         // The peer command gives up after 3 s by itself, which a busy machine may take to connect.
         all.put("CORE_PEER_CLIENT_CONNTIMEOUT", "30s");
+        // An orderer ends a handshake after 5 s, which the first connection of a JVM can exceed on a busy machine.
+        all.put("ORDERER_GENERAL_CONNECTIONTIMEOUT", "30s");
         all.putAll(environment);
         all.putAll(more);
         return all;

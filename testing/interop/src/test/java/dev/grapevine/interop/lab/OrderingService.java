@@ -101,6 +101,11 @@ public final class OrderingService {
         script.run(Map.of(), "stop", name);
     }
 
+    /** Stops one and removes its ledgers. */
+    public void wipe(String name) {
+        script.run(Map.of(), "wipe", name);
+    }
+
     /** SIGKILL. */
     public void kill(String name) {
         script.run(Map.of(), "kill", name);

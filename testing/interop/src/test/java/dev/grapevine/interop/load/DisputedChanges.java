@@ -58,6 +58,11 @@ final class DisputedChanges {
         return changes;
     }
 
+    /** Returns a write without metadata. */
+    ChaincodeChanges document(String chaincode) {
+        return ChaincodeChanges.of(chaincode).write("document" + random.nextInt(DOCUMENTS), json());
+    }
+
     private static KVMetadataWrite.Builder metadata(String key, String name, ByteString value) {
         return KVMetadataWrite.newBuilder()
                 .setKey(key)

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.TransactionScan;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import dev.grapevine.interop.lab.CertificateIssuer;
 import dev.grapevine.interop.lab.FabricNetwork;
+import dev.grapevine.interop.lab.GoRelease;
 import dev.grapevine.interop.lab.Organisation;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
@@ -68,7 +69,11 @@ final class MutatedTransactions {
                             .toByteString());
         }
         String chaincode = RandomTransactions.CHAINCODES.getFirst();
-        return endorsed(draft(creator, chaincode, disputed.of(chaincode))).toByteString();
+        // Fabric v2.5.17 waits for ever for the metadata of a transaction whose creator it cannot read. v3.1.6 has the
+        // fix.
+        boolean mayHang = creator instanceof Mutated && GoRelease.given().major() == 2;
+        return endorsed(draft(creator, chaincode, mayHang ? disputed.document(chaincode) : disputed.of(chaincode)))
+                .toByteString();
     }
 
     private TransactionDraft draft(SigningIdentity creator, String chaincode, ChaincodeChanges results) {

@@ -2,7 +2,6 @@ package dev.grapevine.interop.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.base.Checkout;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChangingOrganisation;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
@@ -21,19 +20,15 @@ import dev.grapevine.ledger.compose.DefinedChaincode;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.discovery.Peer;
@@ -42,25 +37,19 @@ import org.junit.jupiter.api.Test;
 /** Executes the commands of docs/operate/channel-changes.md in their order, on a channel of three Go peers and a Grapevine peer. */
 @FabricScenario
 class ChannelChangesPageTest {
-    private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private final Map<String, String> variables = new HashMap<>();
     private FabricNetwork network;
-    private Path folder;
-    private String functions;
+    private PageShell shell;
     private long sequence;
 
     @Test
     void doesWhatThePageSays() throws IOException {
-        Iterator<String> blocks = BLOCK.matcher(Files.readString(Checkout.path("docs/operate/channel-changes.md")))
-                .results()
-                .map(match -> match.group(1))
-                .iterator();
+        Iterator<String> blocks = PageShell.changes();
         try (FabricNetwork started = FabricNetwork.start("channel-changes")) {
             network = started;
             GrapevineNode grapevine = network.joinGrapevine();
-            setUpShell(blocks.next());
+            shell = new PageShell(network);
             defineChaincode();
             FabricNetwork.awaitMembers(PATIENCE, 3, network.org1());
 
@@ -73,7 +62,7 @@ class ChannelChangesPageTest {
 
             replaceCa(blocks.next(), blocks.next());
 
-            variables.putAll(Map.of("ANCHOR_HOST", "localhost", "ANCHOR_PORT", "17161"));
+            shell.variables.putAll(Map.of("ANCHOR_HOST", "localhost", "ANCHOR_PORT", "17161"));
             change(blocks.next());
             assertThat(config().application().organisations().get("Org1").anchorPeers())
                     .containsExactly(new Endpoint("localhost", 17161));
@@ -85,38 +74,6 @@ class ChannelChangesPageTest {
             retireGoPeer(blocks.next(), grapevine);
             assertThat(blocks).isExhausted();
         }
-    }
-
-    private void setUpShell(String definitions) throws IOException {
-        folder = Files.createDirectories(network.folder().resolve("page"));
-        functions = definitions
-                + GrapevineNode.program().stream()
-                        .map(word -> "'" + word + "'")
-                        .collect(Collectors.joining(" ", "grapevine() { ", " \"$@\"; }\n"));
-        Organisation org1 = network.peer0().organisation();
-        variables.put(
-                "PATH",
-                Path.of(System.getProperty("fabric.bin")).toAbsolutePath()
-                        + File.pathSeparator
-                        + System.getenv("PATH"));
-        variables.put("FABRIC_CFG_PATH", network.folder().resolve("config").toString());
-        variables.put("CORE_PEER_CLIENT_CONNTIMEOUT", "30s");
-        variables.put("CORE_PEER_LOCALMSPID", "Org1MSP");
-        variables.put(
-                "CORE_PEER_MSPCONFIGPATH", org1.user("Admin").resolve("msp").toString());
-        variables.put("CORE_PEER_ADDRESS", network.peer0().address());
-        variables.put("CORE_PEER_TLS_ENABLED", "true");
-        variables.put("CORE_PEER_TLS_ROOTCERT_FILE", org1.tlsAuthority().toString());
-        variables.put("CHANNEL", FabricNetwork.CHANNEL);
-        variables.put("ORDERER", network.ordering().entrance());
-        variables.put("ORDERER_CA", network.orderers().tlsAuthority().toString());
-        variables.put(
-                "ORG2_ADMIN",
-                network.peer0OfOrg2()
-                        .organisation()
-                        .user("Admin")
-                        .resolve("msp")
-                        .toString());
     }
 
     private void defineChaincode() {
@@ -137,7 +94,7 @@ class ChannelChangesPageTest {
     }
 
     private void describeOrg3() throws IOException {
-        Path keys = new ChangingOrganisation("Org3").material().writeInto(folder.resolve("org3"));
+        Path keys = new ChangingOrganisation("Org3").material().writeInto(shell.folder.resolve("org3"));
         Files.writeString(keys.resolve("configtx.yaml"), """
                 Organizations:
                   - Name: Org3
@@ -158,17 +115,18 @@ class ChannelChangesPageTest {
                         OrganisationSpec.peers("Org2", old.domain(), 1),
                         Validity.startingNow(Instant.now()),
                         new SecureRandom())
-                .writeInto(folder.resolve("org2"));
+                .writeInto(shell.folder.resolve("org2"));
         Organisation renewed = new Organisation(keys, old.domain(), old.mspId());
-        variables.put("OLD_CA", old.folder().resolve("ca/ca.org2.lab-cert.pem").toString());
-        variables.put("NEW_CA", keys.resolve("ca/ca.org2.lab-cert.pem").toString());
+        shell.variables.put(
+                "OLD_CA", old.folder().resolve("ca/ca.org2.lab-cert.pem").toString());
+        shell.variables.put("NEW_CA", keys.resolve("ca/ca.org2.lab-cert.pem").toString());
         change(adding);
         Await.until(PATIENCE, "Org2's peer has both CAs", () -> ChannelAdministration.sequence(peer) == sequence);
-        variables.put("ORG2_ADMIN", renewed.user("Admin").resolve("msp").toString());
+        shell.variables.put("ORG2_ADMIN", renewed.user("Admin").resolve("msp").toString());
 
         for (LabPeer asked : List.of(network.grapevine(), network.peer0())) {
-            variables.put("CORE_PEER_ADDRESS", asked.address());
-            Command.Result early = run(removing);
+            shell.variables.put("CORE_PEER_ADDRESS", asked.address());
+            Command.Result early = shell.run(removing);
             assertThat(early.output())
                     .as(early.errors())
                     .contains(
@@ -209,8 +167,9 @@ class ChannelChangesPageTest {
         byte[] crl = CertificateIssuer.of(org1)
                 .revoking(org1.peer("peer0").resolve("msp"))
                 .toByteArray();
-        variables.put("CRL", Files.write(folder.resolve("crl.pem"), crl).toString());
-        variables.put("CORE_PEER_ADDRESS", asked.address());
+        shell.variables.put(
+                "CRL", Files.write(shell.folder.resolve("crl.pem"), crl).toString());
+        shell.variables.put("CORE_PEER_ADDRESS", asked.address());
 
         assertThat(change(revoking))
                 .contains("Stops working as intended\n  the peer peer0.org1.lab of Org1MSP becomes invalid");
@@ -226,17 +185,13 @@ class ChannelChangesPageTest {
         return new ChannelAdministration(network).current();
     }
 
-    private Command.Result run(String block) {
-        return Command.run(folder, variables, List.of("bash", "-eo", "pipefail", "-c", functions + block));
-    }
-
     /** Runs a block that submits an update, waits until Org1's peers have that, and returns the check's output. */
     private String change(String block) {
-        Command.Result result = run(block);
+        Command.Result result = shell.run(block);
         assertThat(result.exit()).as(block + result.output() + result.errors()).isZero();
         sequence++;
         List<LabPeer> remaining =
-                variables.containsKey("CRL") ? List.of(network.peer1(), network.grapevine()) : network.org1();
+                shell.variables.containsKey("CRL") ? List.of(network.peer1(), network.grapevine()) : network.org1();
         Await.until(
                 PATIENCE,
                 "configuration " + sequence,

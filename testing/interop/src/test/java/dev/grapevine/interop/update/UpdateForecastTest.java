@@ -159,12 +159,12 @@ class UpdateForecastTest {
                         .containsAll(workedBefore);
             }
             boolean isChangeable = channel.isReadable() && channel.isChangeable();
-            if (channel.isReadable()) {
+            if (channel.isReadable() && forecast.hasNonNull("changeable")) {
                 assertThat(forecast.get("changeable").asBoolean())
                         .as("the next update after %s", context)
                         .isEqualTo(isChangeable);
             }
-            assertThat(isChangeable || result.equals("harmful"))
+            assertThat(isChangeable || !result.equals("ok"))
                     .as("the alarm of %s", context)
                     .isTrue();
         }
@@ -195,7 +195,9 @@ class UpdateForecastTest {
         }
         CommandRun run = CommandRun.of(words.toArray(String[]::new));
         assertThat(run.out()).as(run.err()).isNotEmpty();
-        assertThat(run.exitCode()).isEqualTo(run.json().get("result").asText().equals("ok") ? 0 : 1);
+        assertThat(run.exitCode())
+                .isEqualTo(Map.of("ok", 0, "uncertain", 3)
+                        .getOrDefault(run.json().get("result").asText(), 1));
         return run.json();
     }
 

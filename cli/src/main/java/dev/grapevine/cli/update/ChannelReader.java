@@ -9,67 +9,79 @@ import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Input;
-import dev.grapevine.cli.update.KnownMember.Source;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.release.AnyRelease;
 import dev.grapevine.crypto.release.FabricRules;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.forecast.KnownChannel;
+import dev.grapevine.ledger.forecast.KnownChannel.Gap;
+import dev.grapevine.ledger.forecast.KnownMember;
+import dev.grapevine.ledger.forecast.KnownMember.Source;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.PeerQuery;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Metadata;
 import org.hyperledger.fabric.protos.common.MetadataSignature;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsResult.ChaincodeDefinition;
 
-/** The channel before the update, as far as a block or a peer shows it. */
-final class ChannelState {
+/** Finds out as much about a channel as a block or a peer shows. */
+final class ChannelReader {
     private final ChannelConfig config;
     private final long configBlock;
     private final List<KnownMember> members = new ArrayList<>();
     private final Map<String, ChaincodeDefinition> chaincodes = new TreeMap<>();
-    private final List<String> unchecked = new ArrayList<>();
+    private final Map<Gap, String> gaps = new EnumMap<>(Gap.class);
 
-    private ChannelState(Block block, String origin) {
+    private ChannelReader(Block block, String origin, Optional<FabricRules> release) {
+        Function<FabricRules, Verdict<ChannelConfig>> reader =
+                rules -> ChannelConfig.ofBlock(block, SignatureProvider.bouncyCastle(), rules);
         config = Input.accepted(
-                AnyRelease.read(
-                        FabricRules.NEWEST,
-                        rules -> ChannelConfig.ofBlock(block, SignatureProvider.bouncyCastle(), rules)),
+                release.map(reader).orElseGet(() -> AnyRelease.read(FabricRules.NEWEST, reader)),
                 origin + " has no usable channel configuration");
         configBlock = block.getHeader().getNumber();
         ChannelConfig.updateSignatures(block).forEach(signed -> add(signed.identity(), Source.EARLIER_SIGNER));
     }
 
-    static ChannelState ofBlock(Block block, String file) {
-        ChannelState state = new ChannelState(block, file);
-        state.addOrderers(block);
-        state.unchecked.add("the peers, the chaincodes, and whether block " + state.configBlock
-                + " is still the newest configuration; leave out --config-block to ask a peer");
-        return state;
+    static KnownChannel ofBlock(Path file, Optional<FabricRules> release) {
+        Block block = Input.block(file);
+        ChannelReader reader = new ChannelReader(block, file.toString(), release);
+        reader.addOrderers(block);
+        Stream.of(Gap.LATER_CONFIGURATIONS, Gap.PEERS, Gap.CHAINCODES)
+                .forEach(gap -> reader.gaps.put(gap, "with --config-block, no peer is asked"));
+        return reader.result();
     }
 
-    static ChannelState ofPeer(Connection connection, String channel) {
+    static KnownChannel ofPeer(Connection connection, String channel, Optional<FabricRules> release) {
         PeerClient peer = new PeerClient(connection);
-        ChannelState state = new ChannelState(peer.block(channel, "config"), "the peer");
-        state.add(connection.identity().serialized(), Source.CALLER);
-        state.attempt("the orderers", () -> state.addOrderers(peer.block(channel, "newest")));
-        state.attempt(
-                "the peers",
+        ChannelReader reader = new ChannelReader(peer.block(channel, "config"), "the peer", release);
+        reader.add(connection.identity().serialized(), Source.CALLER);
+        reader.attempt(Gap.ORDERERS, () -> reader.addOrderers(peer.block(channel, "newest")));
+        reader.attempt(
+                Gap.PEERS,
                 () -> new DiscoveryClient(connection)
                         .peers(channel)
                         .getPeersByOrgMap()
                         .values()
                         .forEach(peers ->
-                                peers.getPeersList().forEach(each -> state.add(each.getIdentity(), Source.PEER))));
-        state.attempt("the peers without an external endpoint", () -> state.addHiddenPeers(connection, channel));
-        state.attempt(
-                "the chaincodes",
-                () -> state.chaincodes.putAll(new LifecycleClient(connection, channel).definitions()));
-        return state;
+                                peers.getPeersList().forEach(each -> reader.add(each.getIdentity(), Source.PEER))));
+        reader.attempt(Gap.HIDDEN_PEERS, () -> reader.addHiddenPeers(connection, channel));
+        reader.attempt(
+                Gap.CHAINCODES, () -> reader.chaincodes.putAll(new LifecycleClient(connection, channel).definitions()));
+        return reader.result();
+    }
+
+    private KnownChannel result() {
+        return new KnownChannel(config, configBlock, members, chaincodes, gaps);
     }
 
     /** Service discovery omits these peers. */
@@ -81,11 +93,11 @@ final class ChannelState {
                         .forEach(peer -> add(peer.getIdentity(), Source.PEER));
     }
 
-    private void attempt(String subject, Runnable request) {
+    private void attempt(Gap gap, Runnable request) {
         try {
             request.run();
         } catch (CommandFailure refused) {
-            unchecked.add(subject + ": " + refused.getMessage());
+            gaps.put(gap, String.valueOf(refused.getMessage()));
         }
     }
 
@@ -97,7 +109,7 @@ final class ChannelState {
         try {
             for (MetadataSignature signature :
                     Metadata.parseFrom(block.getMetadata().getMetadata(0)).getSignaturesList()) {
-                add(SignatureHeader.parseFrom(signature.getSignatureHeader()).getCreator(), Source.ORDERER);
+                add(SignatureHeader.parseFrom(signature.getSignatureHeader()).getCreator(), Source.BLOCK_SIGNER);
             }
         } catch (InvalidProtocolBufferException e) {
             throw new CommandFailure("block " + block.getHeader().getNumber() + " has malformed signatures", e);
@@ -106,25 +118,5 @@ final class ChannelState {
 
     private void add(ByteString identity, Source source) {
         KnownMember.of(identity, source).ifPresent(members::add);
-    }
-
-    ChannelConfig config() {
-        return config;
-    }
-
-    long configBlock() {
-        return configBlock;
-    }
-
-    List<KnownMember> members() {
-        return Collections.unmodifiableList(members);
-    }
-
-    Map<String, ChaincodeDefinition> chaincodes() {
-        return Collections.unmodifiableMap(chaincodes);
-    }
-
-    List<String> unchecked() {
-        return Collections.unmodifiableList(unchecked);
     }
 }

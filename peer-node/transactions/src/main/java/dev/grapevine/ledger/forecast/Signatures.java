@@ -1,4 +1,4 @@
-package dev.grapevine.cli.update;
+package dev.grapevine.ledger.forecast;
 
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.ModPolicy;
@@ -18,9 +18,13 @@ import java.util.TreeMap;
  *
  * @param missing the signatures that each unsatisfied mod_policy still needs, by the policy's path
  */
-record Signatures(List<Present> present, Map<String, String> missing) {
-    /** @param fault why the signature does not count */
-    record Present(KnownMember signer, Optional<String> fault) {}
+public record Signatures(List<Present> present, Map<String, String> missing) {
+    /**
+     * One signature.
+     *
+     * @param fault why it does not count
+     */
+    public record Present(KnownMember signer, Optional<String> fault) {}
 
     static Signatures of(ChannelConfig config, List<SignedData> signatures, List<ModPolicy> needed) {
         List<Present> present = new ArrayList<>();
