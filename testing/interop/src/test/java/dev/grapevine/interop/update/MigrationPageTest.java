@@ -107,6 +107,10 @@ class MigrationPageTest {
                         .as("block %d", block)
                         .isEqualTo(results(network.peer0(), block));
             }
+            assertThat(shell.run("grapevine ledger show -c lab --from 0 --json --trusted-block " + network.genesis()))
+                    .as("an export from a Go peer that is verified across the switch")
+                    .satisfies(export ->
+                            assertThat(export.exit()).as(export.errors()).isZero());
             assertThat(results(network.grapevine(), network.grapevine().height() - 1)
                             .getFirst()
                             .byteAt(0))

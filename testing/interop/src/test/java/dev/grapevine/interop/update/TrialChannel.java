@@ -120,6 +120,11 @@ final class TrialChannel {
                 }
             } catch (StatusRuntimeException unreachable) {
                 lastAnswer = unreachable.getMessage();
+                // An orderer recovers from a panic over an update, such as one with an unknown consensus type, and
+                // closes the stream.
+                if (isTaken.isEmpty() && lastAnswer.contains("No value received")) {
+                    isTaken = Optional.of(false);
+                }
             }
         }
         return isTaken;
