@@ -62,13 +62,14 @@ public record AlternativeNames(
      * Whether these names cover a host, as Go's {@code x509.VerifyHostname} judges. An IP address must be among the addresses, and a name among
      * the DNS names; there a first label of {@code *} stands for any one label. Names that are no host names must be equal but for capitals.
      *
-     * @param host an IPv6 address may stand in brackets
+     * @param host an IPv6 address may stand in brackets, and its zone does not count
      */
     public boolean hasHost(String host) {
         String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
-        boolean isAddress = HostSyntax.isIpv4(bare) || HostSyntax.isIpv6(bare);
+        String withoutZone = bare.split("%", 2)[0];
+        boolean isAddress = HostSyntax.isIpv4(bare) || HostSyntax.isIpv6(withoutZone);
         return isAddress
-                ? ipAddresses().contains(InetAddress.ofLiteral(bare))
+                ? ipAddresses().contains(InetAddress.ofLiteral(withoutZone))
                 : dnsNames.stream().anyMatch(name -> isSame(Ascii.toLowerCase(name), Ascii.toLowerCase(host)));
     }
 

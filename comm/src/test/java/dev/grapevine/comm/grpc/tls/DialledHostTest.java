@@ -26,6 +26,7 @@ class DialledHostTest {
         "peer0_org1.example.com, *.example.com",
         "127.0.0.1, 127.0.0.1",
         "[::1], 0:0:0:0:0:0:0:1",
+        "[::1%nowhere0], ::1",
         "::ffff:10.0.0.1, 10.0.0.1",
         "-odd, -odd",
         "a..b, a..b",
