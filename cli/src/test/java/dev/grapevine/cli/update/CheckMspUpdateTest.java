@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.ConfigEdits;
 import dev.grapevine.crypto.generate.Revocation;
+import dev.grapevine.crypto.generate.SubjectTemplate;
+import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.sign.SigningIdentity;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.junit.jupiter.api.Tag;
@@ -164,6 +169,26 @@ class CheckMspUpdateTest extends CheckedChannel {
         assertUncertain("not all of its orderers are known", revocation);
         name(ORDERERS, NODES.getFirst());
         assertOk(revocation);
+    }
+
+    @Test
+    void countsOnlyTheTlsCasThatAreValidNow() throws IOException {
+        ByteString early = ORG2.renewedRoot(Duration.ofDays(40));
+        commit(ORG2.editsMsp(msp -> msp.setTlsRootCerts(0, ORG2.root())));
+
+        assertOk(ORG2.editsMsp(msp -> msp.setTlsRootCerts(0, ORG2.renewedRoot(Duration.ofDays(20)))));
+        assertHarm("no TLS certificate of Org2MSP stays trusted", ORG2.editsMsp(msp -> msp.setTlsRootCerts(0, early)));
+
+        ByteString expired = CertificateAuthority.root(
+                        "old.example",
+                        "tlsca.old.example",
+                        SubjectTemplate.defaults(),
+                        Validity.startingNow(Instant.EPOCH),
+                        new Random(1))
+                .own()
+                .pem();
+        commit(ORG2.editsMsp(msp -> msp.addTlsRootCerts(expired)));
+        assertOk(ORG2.editsMsp(msp -> msp.clearTlsRootCerts().addTlsRootCerts(ORG2.root())));
     }
 
     @Test

@@ -130,7 +130,7 @@ final class Authorities {
         return counterparts(other).min(Comparator.comparing(Certificate::notBefore));
     }
 
-    private Stream<Certificate> counterparts(Certificate other) {
+    Stream<Certificate> counterparts(Certificate other) {
         return all().stream()
                 .distinct()
                 .filter(ca -> ca.subject().equals(other.subject())

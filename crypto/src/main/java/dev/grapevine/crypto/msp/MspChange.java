@@ -3,6 +3,7 @@ package dev.grapevine.crypto.msp;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,21 +73,35 @@ public record MspChange(Msp before, Msp after) {
                 .toList();
     }
 
-    /** Returns the TLS root CAs that are missing afterwards, also in a renewed form. */
-    public List<Lifetime> removedTlsRoots() {
-        return before.tls().roots().stream()
-                .filter(ca -> after.tls().counterpart(ca).isEmpty())
+    /** Returns the TLS root CAs that are valid now, and have no valid certificate afterwards, not even a renewed one. */
+    public List<Lifetime> removedTlsRoots(Instant now) {
+        return removedTls(before.tls().roots().stream(), now);
+    }
+
+    /** As {@link #removedTlsRoots}, for the intermediate CAs. */
+    public List<Lifetime> removedTlsIntermediates(Instant now) {
+        return removedTls(
+                before.tls().all().stream().filter(ca -> !before.tls().roots().contains(ca)), now);
+    }
+
+    /** Whether a TLS root CA that is valid now stays so. */
+    public boolean keepsTlsRoot(Instant now) {
+        return before.tls().roots().stream().anyMatch(ca -> isValid(ca, now) && staysTrusted(ca, now));
+    }
+
+    private List<Lifetime> removedTls(Stream<Certificate> cas, Instant now) {
+        return cas.filter(ca -> isValid(ca, now) && !staysTrusted(ca, now))
                 .map(Lifetime::of)
                 .toList();
     }
 
-    /** Returns the TLS intermediate CAs that are missing afterwards, also in a renewed form. */
-    public List<Lifetime> removedTlsIntermediates() {
-        return before.tls().all().stream()
-                .filter(ca -> !before.tls().roots().contains(ca)
-                        && after.tls().counterpart(ca).isEmpty())
-                .map(Lifetime::of)
-                .toList();
+    /** TLS judges a chain as of now, unlike an MSP. */
+    private boolean staysTrusted(Certificate tlsCa, Instant now) {
+        return after.tls().counterparts(tlsCa).anyMatch(ca -> isValid(ca, now));
+    }
+
+    private static boolean isValid(Certificate ca, Instant now) {
+        return !now.isBefore(ca.notBefore()) && !now.isAfter(ca.notAfter());
     }
 
     /** Whether a CRL revokes a certificate that none has revoked before. */

@@ -108,13 +108,14 @@ record MspEffects(Roster roster, KnownChannel channel, Outlook outlook) {
     /** The configuration has the TLS certificates of the consenters, but of no peer. */
     private void checkTls(MspChange change) {
         MspId id = change.after().id();
-        List<Lifetime> roots = change.removedTlsRoots();
-        if (!roots.isEmpty() && roots.size() == change.before().tlsRootPems().size()) {
+        List<Lifetime> roots = change.removedTlsRoots(roster.now());
+        if (!roots.isEmpty() && !change.keepsTlsRoot(roster.now())) {
             outlook.harm("no TLS certificate of " + id + " stays trusted, because the TLS root CA "
-                    + roots.getFirst().subject() + " is removed; add the new CA in an earlier update");
+                    + roots.getFirst().subject()
+                    + " is removed or is not valid now; add the new certificate beside the old one first");
             return;
         }
-        for (Lifetime ca : Iterables.concat(roots, change.removedTlsIntermediates())) {
+        for (Lifetime ca : Iterables.concat(roots, change.removedTlsIntermediates(roster.now()))) {
             if (roster.after().application().organisation(id).isPresent()) {
                 outlook.doubt(
                         "the TLS CA " + ca.subject() + " of " + id,
