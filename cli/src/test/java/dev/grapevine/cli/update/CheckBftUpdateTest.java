@@ -116,7 +116,7 @@ class CheckBftUpdateTest extends CheckedChannel {
     void needsTheEndpointsOfAQuorumAndTheCapability() throws IOException {
         assertOk(ConfigEdits.ordererEndpoints("orderer0:7050", "orderer1:7050", "orderer2:7050"));
         assertHarm("it must reach 3 BFT orderers", ConfigEdits.ordererEndpoints("orderer0:7050"));
-        assertHarm(
+        assertLocked(
                 "only with the channel capability V3_0",
                 ConfigEdits.value(
                         "Capabilities",

@@ -100,6 +100,23 @@ class CheckPolicyUpdateTest extends CheckedChannel {
     }
 
     @Test
+    void judgesTheDefaultThatReplacesARemovedAcl() throws IOException {
+        commit(all(List.of(
+                ConfigEdits.acl("peer/Propose", "Readers"), in("Application", ConfigEdits.withoutPolicy("Writers")))));
+
+        assertHarm("nobody can use the resource peer/Propose", ConfigEdits.acl("event/Block", "Readers"));
+    }
+
+    @Test
+    void callsAChannelLockedIfPeersWouldRefuseTheCorrection() throws IOException {
+        MSPPrincipal orderer = SignaturePolicy.role(ORDERERS.mspId(), MSPRoleType.MEMBER);
+
+        assertLocked(
+                "a Raft block has one signature",
+                replace("/Orderer/BlockValidation", SignaturePolicy.outOf(2, List.of(orderer, orderer))));
+    }
+
+    @Test
     void asksForTheSignersThatARoleDoesNotImply() throws IOException {
         UnaryOperator<ConfigGroup> twoAdmins =
                 ORG1.edits(ConfigEdits.policy("Admins", SignaturePolicy.outOf(2, List.of(ADMIN, ADMIN))));

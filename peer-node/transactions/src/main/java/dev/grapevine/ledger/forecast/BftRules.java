@@ -34,6 +34,7 @@ record BftRules(Transition change, Outlook outlook) {
                 && (change.isSwitch() || change.before().capabilities().isBft())) {
             outlook.harm(
                     "peers accept no further block: they verify the signatures of BFT only with the channel capability V3_0");
+            outlook.lock(Outlook.PEERS_REFUSE + "the channel lacks the capability V3_0");
         }
         checkOptions(written.inForce(change.next().batch()));
         checkBlockValidation();

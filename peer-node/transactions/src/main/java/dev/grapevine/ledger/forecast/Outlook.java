@@ -7,6 +7,8 @@ import java.util.Set;
 
 /** Collects what the rules find. Each text becomes one printable line. */
 public final class Outlook {
+    static final String PEERS_REFUSE = "peers refuse the block of any correction: ";
+
     private final Set<String> harms = new LinkedHashSet<>();
     private final Set<String> locks = new LinkedHashSet<>();
     private final Set<String> doubts = new LinkedHashSet<>();

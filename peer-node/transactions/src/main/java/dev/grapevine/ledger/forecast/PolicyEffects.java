@@ -46,6 +46,7 @@ record PolicyEffects(Roster roster, KnownChannel channel, Outlook outlook) {
 
     private void checkOrderers(PolicyUse before, PolicyUse after) {
         after.ordererBlockage().ifPresent(outlook::halt);
+        after.blockRefusal().ifPresent(why -> outlook.lock(Outlook.PEERS_REFUSE + why));
         Map<Signer, List<String>> failedBefore = before.failingOrderers();
         after.failingOrderers().forEach((orderer, policies) -> {
             for (String path : policies) {

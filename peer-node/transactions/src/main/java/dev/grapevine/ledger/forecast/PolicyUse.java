@@ -48,23 +48,29 @@ record PolicyUse(Roster roster, ChannelConfig config) {
                 .or(() -> obstacleOfOne(ChannelConfig.READERS))
                 .ifPresent(why -> found.put("no peer can gossip in the channel", why));
         obstacleOfOne(Resources.WRITERS).ifPresent(why -> found.put("no client can call a chaincode", why));
-        for (String resource : config.application().acls().keySet()) {
-            if (Resources.followsAcl(resource)) {
-                obstacleOfOne(Resources.policy(config, resource))
-                        .ifPresent(why -> found.put("nobody can use the resource " + resource, why));
-            }
-        }
+        // A resource whose ACL is removed gets its default policy.
+        Stream.of(roster.before(), roster.after())
+                .flatMap(each -> each.application().acls().keySet().stream())
+                .filter(Resources::followsAcl)
+                .collect(Collectors.groupingBy(
+                        resource -> Resources.policy(config, resource), TreeMap::new, Collectors.toList()))
+                .forEach((path, resources) -> obstacleOfOne(path)
+                        .ifPresent(why -> resources.forEach(
+                                resource -> found.put("nobody can use the resource " + resource, why))));
         obstacleOfOne(policyInForce(Right.READ_ORDERERS))
                 .ifPresent(why -> found.put("nobody can fetch a block from the orderers", why));
-        if (!Transition.isBft(config)) {
-            obstacleOfOne(ChannelConfig.BLOCK_VALIDATION)
-                    .ifPresent(why ->
-                            found.put("peers accept no further block, since a Raft block has one signature", why));
-        }
+        blockRefusal()
+                .ifPresent(
+                        why -> found.put("peers accept no further block, since a Raft block has one signature", why));
         if (!config.application().capabilities().hasValidationOf20()) {
             found.put("Grapevine peers validate no transaction", "they need the application capability V2_0 or V2_5");
         }
         return found;
+    }
+
+    /** Returns why no block of Raft satisfies the policy that peers verify it with. */
+    Optional<String> blockRefusal() {
+        return Transition.isBft(config) ? Optional.empty() : obstacleOfOne(ChannelConfig.BLOCK_VALIDATION);
     }
 
     /** Returns the policies that peers must satisfy, each with what fails otherwise. An approval falls back to any member without its policy. */
