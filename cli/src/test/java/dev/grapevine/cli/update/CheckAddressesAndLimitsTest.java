@@ -4,11 +4,19 @@ import static dev.grapevine.crypto.generate.ConfigEdits.all;
 import static dev.grapevine.crypto.generate.ConfigEdits.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.ConfigEdits;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.Capabilities;
 import org.hyperledger.fabric.protos.common.Capability;
+import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.HashingAlgorithm;
 import org.hyperledger.fabric.protos.common.OrdererAddresses;
@@ -70,6 +78,69 @@ class CheckAddressesAndLimitsTest extends CheckedChannel {
 
         assertOk(ConfigEdits.ordererEndpoints("proxy:443"));
         assertUncertain("the orderer endpoints", ConfigEdits.ordererEndpoints("proxy:444"));
+    }
+
+    @Test
+    void doesNotRelyOnAnEndpointThatHasNeverWorked() throws IOException {
+        commit(ConfigEdits.ordererEndpoints("orderer0:7050", "grpcs://orderer0:7050"));
+
+        assertOk(ConfigEdits.batchCount(20));
+        assertUncertain("the orderer endpoints", ConfigEdits.ordererEndpoints("grpcs://orderer0:7050"));
+        commit(ConfigEdits.ordererEndpoints("grpcs://orderer0:7050"));
+        assertOk(ConfigEdits.ordererEndpoints("orderer0:7050"));
+    }
+
+    @Test
+    void doesNotRelyOnTheEndpointOfARemovedConsenter() throws IOException {
+        commitFourOrderers();
+        commit(ConfigEdits.ordererEndpoints("orderer3:7050"));
+
+        assertUncertain("the orderer endpoints", ConfigEdits.raft(raft -> raft.removeConsenters(3)));
+        assertOk(ConfigEdits.raft(raft -> raft.removeConsenters(2)));
+    }
+
+    @Test
+    void doesNotTakeASeparateClusterPortForAnEndpoint() throws IOException {
+        commit(ConfigEdits.ordererEndpoints("orderer0:443"));
+
+        assertUncertain("the orderer endpoints", ConfigEdits.ordererEndpoints("orderer0:7050"));
+        assertOk(ConfigEdits.ordererEndpoints("orderer0:443", "orderer0:7050"));
+    }
+
+    @Test
+    void judgesAnEndpointWithTheTlsCasOfItsOrganisation() throws IOException {
+        commit(ConfigEdits.ordererEndpoints("proxy:443"));
+
+        assertOk(secondOrdererOrganisation("proxy:444"));
+        assertUncertain(
+                "the orderer endpoints",
+                all(List.of(ConfigEdits.ordererEndpoints(), secondOrdererOrganisation("proxy:443"))));
+    }
+
+    @Test
+    void reportsAnEndpointUnderTheWrongOrganisationOnlyOnce() throws IOException {
+        assertHarm("is not trusted", secondOrdererOrganisation("orderer0:7050"));
+        commit(secondOrdererOrganisation("orderer0:7050"));
+
+        assertOk(ConfigEdits.batchCount(20));
+    }
+
+    private static UnaryOperator<ConfigGroup> secondOrdererOrganisation(String endpoint) {
+        ChannelProfile profile = ChannelProfile.of(
+                new ChannelId("other"),
+                List.of(ORG1.profile()),
+                List.of(ChannelProfile.Organisation.ofOrderers(
+                        "Second", ORG3.profile().msp(), endpoint)),
+                Instant.EPOCH);
+        ConfigGroup second = ChannelConfig.ofBlock(GenesisBlock.of(profile), SignatureProvider.bouncyCastle())
+                .value()
+                .message()
+                .getChannelGroup()
+                .getGroupsOrThrow("Orderer")
+                .getGroupsOrThrow("Second");
+        return in(
+                "Orderer",
+                group -> group.toBuilder().putGroups("Second", second).build());
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.config.OrdererSection;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.names.HostSyntax;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MspId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +28,16 @@ record AddressRules(Transition change, Outlook outlook) {
     private static final Pattern ANY_ADDRESS = Pattern.compile("[0.:]+");
 
     /** An endpoint, with the MSPs whose TLS CAs a peer trusts when it dials it. */
-    private record Target(String address, List<Msp> trusted) {}
+    private record Target(String address, List<Msp> trusted) {
+        /** Whether a peer dials the same address, and trusts the organisations that it has trusted for an earlier endpoint. */
+        boolean continues(Target earlier) {
+            return address.equals(earlier.address) && ids().containsAll(earlier.ids());
+        }
+
+        private List<MspId> ids() {
+            return trusted.stream().map(Msp::id).toList();
+        }
+    }
 
     void check() {
         checkEndpoints();
@@ -70,32 +80,48 @@ record AddressRules(Transition change, Outlook outlook) {
     private void checkEndpoints() {
         List<Target> was = targets(change.before());
         List<Target> targets = targets(change.after());
+        List<Target> faulty = was.stream()
+                .filter(each -> fault(each, change.before()).isPresent())
+                .toList();
+        // An orderer may have a separate port for the cluster, at which it serves no peer.
+        boolean consentersServePeers = faulty.size() == was.size()
+                || was.stream()
+                        .anyMatch(each -> consenter(change.before(), each).isPresent());
         Set<String> proven = new HashSet<>();
         for (Target target : targets) {
             Optional<String> fault = fault(target, change.after());
-            Optional<Target> old = was.stream()
-                    .filter(each -> each.address().equals(target.address()))
-                    .findFirst();
-            if (fault.isPresent()
-                    && old.flatMap(each -> fault(each, change.before())).isEmpty()) {
-                outlook.harm("no peer can dial the orderer endpoint " + target.address() + ", because " + fault.get());
-            } else if (old.isPresent()
-                    || (consenter(change.before(), target).isPresent()
-                            && consenter(change.after(), target).isPresent())) {
+            if (fault.isPresent()) {
+                if (faulty.stream().noneMatch(old -> target.continues(old) || old.continues(target))) {
+                    outlook.harm(
+                            "no peer can dial the orderer endpoint " + target.address() + ", because " + fault.get());
+                }
+            } else if (losesConsenter(target)) {
+                outlook.unchecked("whether an orderer still takes transactions at " + target.address()
+                        + ", which is no longer a consenter's address");
+            } else if (was.stream().anyMatch(target::continues)
+                    || (consentersServePeers
+                            && consenter(change.before(), target).isPresent())) {
                 proven.add(target.address());
             } else {
                 outlook.unchecked("whether an orderer answers at " + target.address());
             }
         }
-        checkEnough(addresses(was), addresses(targets), proven);
+        boolean keepsAll = was.stream()
+                .allMatch(old -> !losesConsenter(old) && targets.stream().anyMatch(each -> each.continues(old)));
+        if (!keepsAll || needed(change.after()) > needed(change.before())) {
+            checkEnough(addresses(was), addresses(targets), proven);
+        }
+    }
+
+    /** An orderer that has left the consenters takes no transactions. */
+    private boolean losesConsenter(Target target) {
+        return consenter(change.before(), target).isPresent()
+                && consenter(change.after(), target).isEmpty();
     }
 
     /** A gateway sends a transaction to a quorum of BFT orderers. */
     private void checkEnough(Set<String> was, Set<String> addresses, Set<String> proven) {
         int needed = needed(change.after());
-        if (addresses.equals(was) && needed <= needed(change.before())) {
-            return;
-        }
         if (addresses.isEmpty()) {
             outlook.harm("peers find no orderer: the configuration has no orderer endpoint");
         } else if (addresses.size() < needed) {
@@ -104,7 +130,7 @@ record AddressRules(Transition change, Outlook outlook) {
         } else if (proven.size() < needed) {
             outlook.doubt(
                     "the orderer endpoints",
-                    "peers need " + needed + ", and only " + proven.size() + " are in use or are a consenter's address",
+                    "peers need " + needed + ", and only " + proven.size() + " are known to work",
                     "add the new endpoints in one update, and remove the old ones once peers get blocks from the new");
         } else if (!addresses.containsAll(was)) {
             outlook.unchecked(
