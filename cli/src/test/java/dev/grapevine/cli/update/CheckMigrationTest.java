@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.generate.BftEdits;
 import dev.grapevine.crypto.generate.ConfigEdits;
+import dev.grapevine.crypto.generate.Validity;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.Block;
@@ -50,6 +53,25 @@ class CheckMigrationTest extends CheckedChannel {
         commit(switchToBft());
         assertThat(assertResult("OK", unsigned(BftEdits.endOfMaintenance())))
                 .contains("whether every orderer has been restarted");
+    }
+
+    @Test
+    void acceptsConsentersWhoseCertificatesWereRenewedOnlyOnDisk() throws IOException {
+        Validity past = new Validity(
+                Instant.now().minus(Duration.ofDays(20)), Instant.now().minus(Duration.ofDays(10)));
+        commitFourOrderers();
+        commit(ConfigEdits.raft(raft -> raft.getConsentersBuilderList().forEach(each -> {
+            ByteString expired = ORDERERS.material()
+                    .tlsAuthority()
+                    .withValidity(past)
+                    .issueTls(each.getHost(), List.of(each.getHost()))
+                    .pem();
+            each.setClientTlsCert(expired).setServerTlsCert(expired);
+        })));
+
+        assertOk(ConfigEdits.raft(raft -> raft.removeConsenters(3)));
+        commit(ConfigEdits.maintenance());
+        assertOk(switchToBft());
     }
 
     @Test

@@ -133,7 +133,7 @@ final class PrivateUpkeep implements AutoCloseable {
             task.run();
         } catch (RuntimeException e) {
             if (!closed) {
-                LOG.warn("Private data maintenance failed; retrying in an hour: channel={}", tables.channel, e);
+                LOG.warn("Private data maintenance failed; retrying within an hour: channel={}", tables.channel, e);
             }
         }
     }

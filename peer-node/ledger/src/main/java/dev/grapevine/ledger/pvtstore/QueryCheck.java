@@ -100,7 +100,7 @@ final class QueryCheck {
                 .filter(tables::keeps)
                 .filter(this::mayOutliveSets)
                 .isPresent();
-        if (isAtRisk && !isTolerant && MissingScan.isDone(snapshot) && !hasListedSets()) {
+        if (isAtRisk && !isTolerant && MissingScan.isDone(snapshot) && !isRedefined() && !hasListedSets()) {
             lackingOnce(new HashSurvey(snapshot, collection), List.of())
                     .ifPresentOrElse(this::noteOutlived, () -> tables.refusedReads.endQuery(collection));
         }

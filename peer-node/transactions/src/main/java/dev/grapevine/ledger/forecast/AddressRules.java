@@ -144,7 +144,8 @@ record AddressRules(Transition change, Outlook outlook) {
 
     private Optional<String> fault(Target target, ChannelConfig config) {
         return faultInChannel(target.address())
-                .or(() -> consenter(config, target).flatMap(node -> node.dialFault(target.trusted(), change.now())));
+                .or(() -> consenter(config, target)
+                        .flatMap(node -> node.dialFault(target.trusted(), change.timeOf(node.serverTls()))));
     }
 
     private static Optional<OrderingNode> consenter(ChannelConfig config, Target target) {

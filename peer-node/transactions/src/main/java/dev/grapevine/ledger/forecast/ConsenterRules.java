@@ -118,11 +118,11 @@ record ConsenterRules(Transition change, Outlook outlook) {
                 .orElseGet(() -> msps(config));
         // BFT orderers prove their identity by a signature, and not by their TLS client certificate.
         return AddressRules.fault(node.address().toString())
-                .or(() -> node.dialFault(trusted, change.now()))
+                .or(() -> node.dialFault(trusted, change.timeOf(node.serverTls())))
                 .or(() -> node.bft().isPresent()
                         ? Optional.empty()
                         : new TlsCertificate(node.clientTls())
-                                .refusal(trusted, ChainBuilder.Purpose.CLIENT, change.now())
+                                .refusal(trusted, ChainBuilder.Purpose.CLIENT, change.timeOf(node.clientTls()))
                                 .map(why -> "its TLS client certificate is not trusted: " + why.detail()));
     }
 

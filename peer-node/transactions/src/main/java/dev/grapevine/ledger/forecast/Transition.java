@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.forecast;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
+import dev.grapevine.crypto.msp.Lifetime;
 import dev.grapevine.proto.RefusedException;
 import java.time.Instant;
 
@@ -27,6 +29,20 @@ record Transition(ChannelConfig before, ChannelConfig after, OrdererSection was,
 
     static boolean isBft(ChannelConfig config) {
         return orderers(config).consensusType().equals(BFT);
+    }
+
+    /**
+     * Returns the time at which a consenter's TLS certificate is judged. Orderers recognise a key, so a certificate that has expired in the
+     * configuration may have been renewed on disk.
+     */
+    Instant timeOf(ByteString tls) {
+        boolean isOld = OrderingNode.of(before).stream()
+                .anyMatch(
+                        node -> node.serverTls().equals(tls) || node.clientTls().equals(tls));
+        return Lifetime.ofPem(tls)
+                .filter(its -> isOld && its.hasExpired(now))
+                .map(Lifetime::notAfter)
+                .orElse(now);
     }
 
     /** Whether the update is the step of a migration that changes the consensus type. */

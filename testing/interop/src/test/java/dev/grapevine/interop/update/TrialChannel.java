@@ -112,7 +112,7 @@ final class TrialChannel {
                 lastAnswer = response.getStatus() + " " + response.getInfo();
                 if (response.getStatus() == Status.SUCCESS) {
                     isTaken = Optional.of(true);
-                    if (!config.orderer().orElseThrow().consensusType().equals("BFT")) {
+                    if (!isBft()) {
                         break;
                     }
                 } else if (isTaken.isEmpty() && isFinal(response)) {
@@ -130,10 +130,17 @@ final class TrialChannel {
         return isTaken;
     }
 
-    /** BFT orderers refuse a request that their pool does not admit as if they were unavailable. */
-    private static boolean isFinal(BroadcastResponse response) {
+    /** BFT orderers refuse an update as if they were unavailable, if their own rules or the size of a request forbid it. */
+    private boolean isFinal(BroadcastResponse response) {
+        String info = response.getInfo();
         return response.getStatus() != Status.SERVICE_UNAVAILABLE
-                || response.getInfo().matches(".*(bigger than request max bytes|invalid request|failed verifying).*");
+                || (isBft()
+                        && (!info.contains("failed to submit request")
+                                || info.contains("bigger than request max bytes")));
+    }
+
+    private boolean isBft() {
+        return config.orderer().orElseThrow().consensusType().equals("BFT");
     }
 
     private void send(Object subject, Supplier<Envelope> envelope) {

@@ -31,10 +31,12 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
@@ -190,7 +192,9 @@ class UpdateSurvivalTest {
                 if (result.equals("ok")) {
                     passed.add(new Trial(from, mutation));
                 } else if (result.equals("invalid") && isTaken(channel, update)) {
-                    failures.add(mutation + " is taken by the orderers, against " + forecast.get("reason"));
+                    failures.add(mutation + " is taken by the orderers, against " + forecast.get("reason") + ": "
+                            + channel.lastAnswer());
+                    System.out.println(failures.getLast());
                     channel = orderedChannel(from);
                 }
             }
@@ -233,9 +237,12 @@ class UpdateSurvivalTest {
     }
 
     private static boolean isTaken(TrialChannel channel, Envelope update) {
-        return Await.result(
-                "the orderers answer",
-                () -> channel.offer(update).orElseThrow(() -> new IllegalStateException(channel.lastAnswer())));
+        AtomicReference<Optional<Boolean>> answer = new AtomicReference<>();
+        // An orderer that never answers has not refused, so the caller reports that too.
+        return !Await.within(
+                        Duration.ofMinutes(1),
+                        () -> answer.updateAndGet(old -> channel.offer(update)).isPresent())
+                || answer.get().orElseThrow();
     }
 
     private static JsonNode forecast(Path configBlock, Envelope update) throws IOException {
