@@ -65,6 +65,10 @@ class CheckBftUpdateTest extends CheckedChannel {
                 "the ID of no MSP",
                 BftEdits.consenters(
                         mapping -> mapping.getConsenterMappingBuilder(3).setMspId("Orderer")));
+        assertLocked(
+                "the ID of no MSP",
+                BftEdits.consenters(
+                        mapping -> mapping.getConsenterMappingBuilder(3).setMspId("")));
         assertHarm(
                 "is not for orderer9",
                 BftEdits.consenters(

@@ -22,6 +22,8 @@ import org.hyperledger.fabric.protos.orderer.etcdraft.ConfigMetadata;
  * @param bft the entry of the consenter mapping; empty under Raft
  */
 record OrderingNode(Endpoint address, ByteString clientTls, ByteString serverTls, Optional<Mapped> bft) {
+    private static final String NO_MSP = "(no MSP ID)";
+
     /** The number and the identity under which a BFT consenter signs. */
     record Mapped(int id, KnownMember member) {}
 
@@ -49,7 +51,9 @@ record OrderingNode(Endpoint address, ByteString clientTls, ByteString serverTls
                                     Optional.of(new Mapped(
                                             bft.getId(),
                                             KnownMember.of(
-                                                    bft.getMspId(), bft.getIdentity(), KnownMember.Source.ORDERER)))))
+                                                    bft.getMspId().isEmpty() ? NO_MSP : bft.getMspId(),
+                                                    bft.getIdentity(),
+                                                    KnownMember.Source.ORDERER)))))
                             .toList();
                 default -> List.of();
             };

@@ -5,6 +5,7 @@ import static dev.grapevine.crypto.generate.ConfigEdits.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
@@ -192,9 +193,8 @@ class UpdateSurvivalTest {
                 if (result.equals("ok")) {
                     passed.add(new Trial(from, mutation));
                 } else if (result.equals("invalid") && isTaken(channel, update)) {
-                    failures.add(mutation + " is taken by the orderers, against " + forecast.get("reason") + ": "
+                    fail(mutation + " is taken by the orderers, against " + forecast.get("reason") + ": "
                             + channel.lastAnswer());
-                    System.out.println(failures.getLast());
                     channel = orderedChannel(from);
                 }
             }
@@ -245,7 +245,7 @@ class UpdateSurvivalTest {
                 || answer.get().orElseThrow();
     }
 
-    private static JsonNode forecast(Path configBlock, Envelope update) throws IOException {
+    private JsonNode forecast(Path configBlock, Envelope update) throws IOException {
         Path file = Files.write(nodes.network.folder().resolve("update.pb"), update.toByteArray());
         CommandRun run = CommandRun.of(
                 "channel",
@@ -254,8 +254,17 @@ class UpdateSurvivalTest {
                 "--json",
                 "--config-block=" + configBlock,
                 "--fabric-release=" + GoRelease.given());
-        assertThat(run.out()).as(run.err()).isNotEmpty();
+        if (run.out().isEmpty()) {
+            fail("the check has failed: " + run.err());
+            return JsonNodeFactory.instance.objectNode().put("result", "failed");
+        }
         return run.json();
+    }
+
+    /** A long run goes on after a failure, and shows it at once. */
+    private void fail(String text) {
+        failures.add(text);
+        System.out.println("FAILED: " + text);
     }
 
     private void survive(List<Trial> batch) throws IOException {
@@ -304,9 +313,8 @@ class UpdateSurvivalTest {
             return waiting.isEmpty();
         });
         for (TrialChannel channel : waiting) {
-            failures.add(alive.remove(channel) + " is OK, but on " + channel.id + " it is not true that " + step + ": "
+            fail(alive.remove(channel) + " is OK, but on " + channel.id + " it is not true that " + step + ": "
                     + channel.lastAnswer());
-            System.out.println(failures.getLast());
         }
     }
 }
