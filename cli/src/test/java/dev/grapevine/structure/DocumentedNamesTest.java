@@ -2,6 +2,7 @@ package dev.grapevine.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Commands, options, keys, routes and metrics that a version has documented go on being documented. Other tests hold the manuals to the program.
+ * Commands, options, keys, routes and metrics that a version has documented go on being documented. The help documents the commands, and other tests hold the manuals to the program.
  * A name leaves documented-names.txt only if CHANGELOG.md names its replacement.
  */
 class DocumentedNamesTest {
@@ -33,8 +35,8 @@ class DocumentedNamesTest {
     }
 
     private static Set<String> documented() throws IOException {
-        Set<String> names = commandsAndOptions(DOCS.resolve("reference/commands.md"));
-        names.addAll(commandsAndOptions(DOCS.resolveSibling("laboratory/commands.md")));
+        Set<String> names = laboratoryCommands();
+        addHelp(CommandRun.commandLine().getCommandSpec(), names);
         for (String page : List.of("reference/configuration.md", "reference/metrics.md", "operate/monitoring.md")) {
             for (String line : Files.readAllLines(DOCS.resolve(page))) {
                 if (line.startsWith("| `") && !line.contains("` | ignored |")) {
@@ -45,29 +47,34 @@ class DocumentedNamesTest {
         return names;
     }
 
-    private static Set<String> commandsAndOptions(Path page) throws IOException {
+    private static void addHelp(CommandSpec command, Set<String> names) {
+        if (command.usageMessage().hidden()) {
+            return;
+        }
+        names.add(command.qualifiedName());
+        command.options().stream()
+                .filter(option -> !option.hidden())
+                .flatMap(option -> Stream.of(option.names()))
+                .forEach(option -> names.add(command.qualifiedName() + " " + option));
+        command.subcommands().values().forEach(each -> addHelp(each.getCommandSpec(), names));
+    }
+
+    /** The laboratory is not on this module's class path, so its page stands for its help. */
+    private static Set<String> laboratoryCommands() throws IOException {
         Set<String> names = new TreeSet<>();
-        List<String> callingOptions = new ArrayList<>();
         List<List<String>> commonOptions = new ArrayList<>();
-        boolean isIntroduction = true;
         String command = "";
-        for (String line : Files.readAllLines(page)) {
+        for (String line : Files.readAllLines(DOCS.resolveSibling("laboratory/commands.md"))) {
             Matcher heading = COMMAND.matcher(line);
             String prefix = command + " ";
-            isIntroduction &= !line.startsWith("## ");
             commonOptions.stream()
                     .filter(aliases -> line.matches(".* It (takes|requires) .*`(" + String.join("|", aliases) + ")`.*"))
                     .forEach(aliases -> aliases.forEach(option -> names.add(prefix + option)));
             if (heading.matches()) {
                 command = heading.group(1);
                 names.add(command);
-            } else if (line.contains(" [Calls a node](#calling-a-node).")) {
-                callingOptions.forEach(option -> names.add(prefix + option));
             } else if (line.startsWith("| `-") && command.isEmpty()) {
                 commonOptions.add(options(line).toList());
-                if (!isIntroduction) {
-                    options(line).forEach(callingOptions::add);
-                }
             } else if (line.startsWith("| `-")) {
                 options(line).forEach(option -> names.add(prefix + option));
             }

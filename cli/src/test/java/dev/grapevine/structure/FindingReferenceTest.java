@@ -1,45 +1,34 @@
 package dev.grapevine.structure;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.grapevine.base.Checkout;
-import dev.grapevine.ledger.lifecycle.ActiveCondition;
-import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import java.io.IOException;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the table in docs/reference/findings.md with the declarations, and rewrites it with {@code -Dgenerate=true}. */
 class FindingReferenceTest {
-    private static final String BEGIN =
-            "<!-- The rest is generated from Problem and Condition by FindingReferenceTest. -->\n";
-
     @Test
-    void theManualIsUpToDate() throws IOException {
-        Stream<String> problems = Stream.of(Problem.values()).map(problem -> row(problem.of("", ""), problem.cause()));
-        Stream<String> conditions = Stream.of(Condition.values())
-                .flatMap(condition -> new ActiveCondition(new ChannelId("any"), condition, "", false)
-                        .toFinding().map(finding -> row(finding, "The channel " + condition.phrase() + ".")).stream());
-        String heading = "\n| finding | severity | ready | cause | what to do |\n|---|---|---|---|---|\n";
+    void theSiteHasACauseAndARemedyForEachFinding(@TempDir Path directory) throws IOException {
+        String page = Files.readString(Checkout.path("docs/reference/findings.md"));
+        Path copy = Files.writeString(directory.resolve("findings.md"), page);
 
-        GeneratedText.assertRest(
-                Checkout.path("docs/reference/findings.md"),
-                BEGIN,
-                Stream.concat(problems, conditions).sorted().collect(Collectors.joining("", heading, "")));
-    }
+        FindingReference.main(new String[] {copy.toString()});
 
-    private static String row(HealthFinding finding, String cause) {
-        String remedy = finding.remedy().replaceAll("(?<!\\w)'([^']+)'", "`$1`");
-        return "| "
-                + String.join(
-                        " | ",
-                        '`' + finding.name() + '`',
-                        finding.severity().label(),
-                        finding.unready() ? "**no**" : "yes",
-                        cause,
-                        remedy)
-                + " |\n";
+        String site = Files.readString(copy);
+        assertThat(site).startsWith(page);
+        List<String> rows = site.substring(page.length())
+                .lines()
+                .filter(line -> line.startsWith("| `"))
+                .toList();
+        assertThat(rows).allMatch(row -> row.matches("\\| `[a-z_]+` \\|( [^|]+ \\|){4}"));
+        assertThat(rows).anyMatch(row -> row.startsWith("| `damaged` | critical | **no** | The channel has "));
+        assertThat(Problem.values())
+                .extracting(problem -> "| `" + problem.of("", "").name() + "` |")
+                .allMatch(cell -> rows.stream().anyMatch(row -> row.startsWith(cell)));
     }
 }

@@ -1,17 +1,18 @@
 package dev.grapevine.laboratory;
 
-import dev.grapevine.base.Checkout;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.ConnectionOptions;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,13 +22,17 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The pages that describe the commands, and the part of their text that follows from the commands themselves. */
+/**
+ * The pages that describe the commands, and the part of their text that follows from the commands themselves. The manual's page has the
+ * commands' help only on the site. config/site compiles this class without the test libraries.
+ */
 enum CommandReference {
     MANUAL("docs/reference/commands.md"),
     LABORATORY("laboratory/commands.md");
 
     private static final String COMMON =
             "Many commands share the following options. A command's section names those that it takes, without describing them again:\n\n";
+    private static final String CALLING = "## Calling a node\n";
     private static final String TABLE = "(\\|.*\n)+";
     private static final String REQUIRED = " Required. |\n";
     private static final Pattern LONG_NAME = Pattern.compile("--[a-z-]+");
@@ -44,8 +49,20 @@ enum CommandReference {
         this.file = file;
     }
 
-    Path path() {
-        return Checkout.path(file);
+    /** Adds the help to the site's copy of the manual's page, whose path is the argument. */
+    public static void main(String[] arguments) throws IOException {
+        Path copy = Path.of(arguments[0]);
+        Files.writeString(copy, forTheSite(Files.readString(copy)));
+    }
+
+    /** Returns the manual's page with the common options, and with each command's help above its example. */
+    static String forTheSite(String page) {
+        return MANUAL.withSections(page.replace(CALLING, MANUAL.commonOptions() + "\n" + CALLING), MANUAL::section);
+    }
+
+    /** The page's path in the checkout. */
+    String file() {
+        return file;
     }
 
     /** The page's commands that do something, in the order of the help. */
@@ -77,10 +94,14 @@ enum CommandReference {
 
     /** Returns the page with fresh tables and sections. It keeps the prose of the introduction, and each section from its example on. */
     String updated(String page) {
+        return withSections(page, this == MANUAL ? CommandReference::heading : this::section);
+    }
+
+    private String withSections(String page, Function<CommandSpec, String> beginning) {
         List<String> old = List.of(page.split("\n(?=## `)"));
         List<String> parts = new ArrayList<>();
         parts.add(old.get(0)
-                .replaceFirst("\\| group \\|.*\n" + TABLE, Matcher.quoteReplacement(overview()))
+                .replaceFirst("\\| command \\|.*\n" + TABLE, Matcher.quoteReplacement(overview()))
                 .replaceFirst(COMMON + TABLE, Matcher.quoteReplacement(commonOptions())));
         for (CommandSpec command : commands()) {
             String examples = old.stream()
@@ -88,31 +109,51 @@ enum CommandReference {
                     .map(part -> part.substring(part.indexOf("```")))
                     .findFirst()
                     .orElse("");
-            parts.add(section(command).stripTrailing() + "\n\n" + examples);
+            parts.add(beginning.apply(command).stripTrailing() + "\n\n" + examples);
         }
         return String.join("\n", parts);
     }
 
-    /** The table of the top-level commands, grouped as in the help. */
+    /** The table of all commands, with a row for each top-level command, grouped as in the help. */
     static String overview() {
-        StringBuilder table = new StringBuilder("| group | commands |\n|---|---|\n");
-        CommandRun.groups()
-                .forEach((heading, names) -> table.append(names.stream()
-                        .flatMap(name -> link(name).stream())
-                        .collect(Collectors.joining(", ", "| " + heading + " | ", " |\n"))));
+        StringBuilder table = new StringBuilder("| command | purpose | subcommands |\n|---|---|---|\n");
+        CommandRun.groups().forEach((heading, names) -> {
+            table.append("| **" + heading + "** | | |\n");
+            names.forEach(name -> table.append(overviewRow(name)));
+        });
         return table.toString();
     }
 
-    /** A link to the first section of a top-level command. It is empty for {@code help}, which has no section. */
-    private static Optional<String> link(String name) {
-        return ALL_COMMANDS.stream()
+    /** The row is empty for {@code help}, which has no section. */
+    private static String overviewRow(String name) {
+        List<CommandSpec> commands = ALL_COMMANDS.stream()
                 .filter(command -> (command.qualifiedName() + " ").startsWith("grapevine " + name + " "))
-                .findFirst()
-                .map(command -> "[`%s`](%s#%s)"
-                        .formatted(
-                                name,
-                                pageOf(command) == MANUAL ? "" : "../../" + LABORATORY.file,
-                                command.qualifiedName().replace(' ', '-')));
+                .toList();
+        if (commands.isEmpty()) {
+            return "";
+        }
+        CommandSpec top = commands.getFirst().root().subcommands().get(name).getCommandSpec();
+        String subcommands = commands.stream()
+                .filter(command -> !command.equals(top))
+                .map(command -> link(
+                        command.qualifiedName().substring(top.qualifiedName().length() + 1), command))
+                .collect(Collectors.joining(", "));
+        return "| %s | %s | %s |\n"
+                .formatted(commands.contains(top) ? link(name, top) : '`' + name + '`', summary(top), subcommands);
+    }
+
+    /** The line that the list of commands in the help has. */
+    private static String summary(CommandSpec command) {
+        String[] header = command.usageMessage().header();
+        return header.length > 0 ? header[0] : command.usageMessage().description()[0];
+    }
+
+    private static String link(String text, CommandSpec command) {
+        return "[`%s`](%s#%s)"
+                .formatted(
+                        text,
+                        pageOf(command) == MANUAL ? "" : "../../" + LABORATORY.file,
+                        command.qualifiedName().replace(' ', '-'));
     }
 
     static String heading(CommandSpec command) {
@@ -148,7 +189,7 @@ enum CommandReference {
         List<String> rows = ownRows(command);
         String text = String.join(" ", command.usageMessage().description());
         if (callsNode(command)) {
-            text += " [Calls a node](#calling-a-node).";
+            text += " It connects to a running node with the [connection options](#calling-a-node).";
         }
         List<String> common = commonRows().stream().filter(rows::contains).toList();
         rows.removeAll(common);

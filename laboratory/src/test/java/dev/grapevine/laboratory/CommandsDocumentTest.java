@@ -2,6 +2,7 @@ package dev.grapevine.laboratory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.base.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -12,29 +13,29 @@ import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * docs/reference/commands.md or laboratory/commands.md describes each command exactly as its help does, and has an example. With
- * {@code -Dgenerate=true}, the test first rewrites the overview, descriptions and tables, and sorts the sections.
+ * The site's docs/reference/commands.md or laboratory/commands.md describes each command exactly as its help does, and has an example. With
+ * {@code -Dgenerate=true}, the test first rewrites the generated parts of both files, and sorts the sections.
  */
 class CommandsDocumentTest {
     @BeforeAll
     static void generate() throws IOException {
         if (Boolean.getBoolean("generate")) {
             for (CommandReference page : CommandReference.values()) {
-                Files.writeString(page.path(), page.updated(Files.readString(page.path())));
+                Files.writeString(Checkout.path(page.file()), page.updated(read(page)));
             }
         }
     }
 
     @Test
-    void beginsWithTheGroupsOfTheHelpAndTheConnectionOptions() throws IOException {
-        assertThat(Files.readString(CommandReference.MANUAL.path()))
+    void beginsWithAllCommandsAndTheConnectionOptions() throws IOException {
+        assertThat(read(CommandReference.MANUAL))
                 .contains(CommandReference.overview() + "\n", CommandReference.callingOptions());
     }
 
     @ParameterizedTest
     @EnumSource
     void describesEveryCommandAndOptionAsTheHelpDoes(CommandReference page) throws IOException {
-        String document = Files.readString(page.path());
+        String document = page == CommandReference.MANUAL ? CommandReference.forTheSite(read(page)) : read(page);
         assertThat(document).contains(page.commonOptions() + "\n");
         assertThat(page.commands())
                 .isNotEmpty()
@@ -44,7 +45,7 @@ class CommandsDocumentTest {
     @ParameterizedTest
     @EnumSource
     void describesNothingThatDoesNotExist(CommandReference page) throws IOException {
-        String document = Files.readString(page.path());
+        String document = read(page);
         List<String> headings = page.commands().stream()
                 .map(CommandReference::heading)
                 .map(String::strip)
@@ -56,7 +57,7 @@ class CommandsDocumentTest {
     @ParameterizedTest
     @EnumSource
     void givesAnExampleOfEveryCommand(CommandReference page) throws IOException {
-        String document = Files.readString(page.path());
+        String document = read(page);
         for (CommandSpec command : page.commands()) {
             int start = document.indexOf(CommandReference.heading(command));
             int end = document.indexOf("\n## ", start);
@@ -64,5 +65,17 @@ class CommandsDocumentTest {
 
             assertThat(section).contains("\n./" + command.qualifiedName());
         }
+    }
+
+    @Test
+    void theSiteKeepsEveryLineOfTheManualsPage() throws IOException {
+        String page = read(CommandReference.MANUAL);
+
+        assertThat(CommandReference.forTheSite(page).lines())
+                .containsSubsequence(page.lines().toList());
+    }
+
+    private static String read(CommandReference page) throws IOException {
+        return Files.readString(Checkout.path(page.file()));
     }
 }
