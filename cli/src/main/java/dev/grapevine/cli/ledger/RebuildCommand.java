@@ -31,9 +31,9 @@ import picocli.CommandLine.Option;
             "Validate a channel's stored blocks again, and rebuild its state and indexes.",
             "Only for administrators of the peer's organisation. The peer first checks the ledger, and refuses to"
                     + " rebuild a damaged ledger.",
-            "During the rebuild, the peer receives and serves blocks, but refuses state queries. The command waits for"
-                    + " the end. Once begun, the rebuild continues even if you interrupt the command or restart the"
-                    + " peer.",
+            "During the rebuild, the peer receives blocks, but refuses state queries. Clients wait for each block"
+                    + " from --from on until it is validated again. The command waits for the end. Once begun, the"
+                    + " rebuild continues even if you interrupt the command or restart the peer.",
             "The exit code is 1 if the final audit of private data fails or cannot run."
         },
         mixinStandardHelpOptions = true)
