@@ -16,9 +16,9 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - run: echo "::notice::The qualification is skipped until the repository's variable PREPARED_RUNNER is true. docs/internals/qualification.md says how to prepare a runner."
+      - run: echo "::notice::The qualification is skipped until the repository's variable PREPARED_RUNNER is true. testing/qualification/README.md says how to prepare a runner."
 
-  # The tests need Fabric, root and many programs. docs/internals/qualification.md says how to prepare a machine.
+  # The tests need Fabric, root and many programs. testing/qualification/README.md says how to prepare a machine.
   qualify:
     if: vars.PREPARED_RUNNER == 'true'
     runs-on: [self-hosted, linux]

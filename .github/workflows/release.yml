@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - run: echo "::notice::No release is built until the repository's variable PREPARED_RUNNER is true. docs/internals/qualification.md says how to prepare a runner."
+      - run: echo "::notice::No release is built until the repository's variable PREPARED_RUNNER is true. testing/qualification/README.md says how to prepare a runner."
 
   # config/release runs testing/qualify, so it needs the prepared machine. CONTRIBUTING.md describes the secret.
   build:

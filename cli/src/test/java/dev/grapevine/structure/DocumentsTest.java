@@ -25,7 +25,7 @@ class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
-    private static final Pattern CITED_PAGE = Pattern.compile("\\b(docs/[a-z0-9/-]+\\.md)");
+    private static final Pattern CITED_PAGE = Pattern.compile("\\b((?:docs|testing)/[\\w/-]+\\.md)");
     private static final Pattern CITED_SECTION = Pattern.compile("fabric-protocol\\.md (\\d+(?:\\.\\d+)?)");
     private static final Pattern SECTION = Pattern.compile("(?m)^#+ (\\d+(?:\\.\\d+)?)");
     private static final Pattern CODE = Pattern.compile("`([^`\n]+)`");
@@ -110,8 +110,9 @@ class DocumentsTest {
         Set<String> names = SourceTree.javaFiles().stream()
                 .flatMap(file -> matches(NAME, read(file)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<Path> texts = Stream.of("protocol.md", "simulation.md", "decisions.md")
-                .map(TOP.resolve("docs/internals")::resolve)
+        List<Path> texts = Stream.of(
+                        "docs/internals/protocol.md", "docs/internals/decisions.md", "testing/simulation.md")
+                .map(TOP::resolve)
                 .toList();
 
         assertThat(texts)
@@ -124,6 +125,7 @@ class DocumentsTest {
         return Stream.concat(
                         Stream.of(
                                         "README.md",
+                                        "CHANGELOG.md",
                                         "CONTRIBUTING.md",
                                         "SECURITY.md",
                                         "laboratory/README.md",
@@ -132,6 +134,8 @@ class DocumentsTest {
                                         "config/README.md",
                                         "peer-node/ledger/README.md",
                                         "testing/README.md",
+                                        "testing/simulation.md",
+                                        "testing/qualification/README.md",
                                         "testing/interop/README.md")
                                 .map(TOP::resolve),
                         SourceTree.files(TOP.resolve("docs"), ".md"))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The links between the peers: latency, bandwidth with queues, loss, and faults that can be switched on and off. See
- * docs/internals/simulation.md for what is modelled and what is not.
+ * testing/simulation.md for what is modelled and what is not.
  *
  * <p>While peers run, each touches only what is its own here: chance and wire of the sender, wire and trace of the receiver.
  */
