@@ -98,7 +98,13 @@ class DocumentsTest {
         Set<String> classes = classes();
         classes.addAll(OF_THE_JDK);
 
-        List<String> named = matches(CODE, read(TOP.resolve("docs/internals/architecture.md"))).stream()
+        String contributing = read(TOP.resolve("CONTRIBUTING.md"));
+        String ledger = read(TOP.resolve("peer-node/ledger/README.md"));
+        String text = read(TOP.resolve("docs/internals/architecture.md"))
+                + contributing.substring(contributing.indexOf("## Add a configuration key"))
+                + ledger.substring(0, ledger.indexOf("## Key layout"));
+
+        List<String> named = matches(CODE, text).stream()
                 .flatMap(code -> matches(CLASS, code).stream())
                 .toList();
 
@@ -132,7 +138,9 @@ class DocumentsTest {
                                         "laboratory/commands.md",
                                         "laboratory/simulation/README.md",
                                         "config/README.md",
+                                        "crypto/README.md",
                                         "peer-node/ledger/README.md",
+                                        "peer-node/transactions/README.md",
                                         "testing/README.md",
                                         "testing/simulation.md",
                                         "testing/qualification/README.md",

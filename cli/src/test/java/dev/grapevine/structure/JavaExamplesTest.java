@@ -71,11 +71,13 @@ class JavaExamplesTest {
                             ""),
             "gossip-service.md", new Context("", "long first;"),
             "cluster.md", new Context("", "Path directory;"),
-            "architecture.md", new Context("package dev.grapevine.base.settings;", "static Section SECTION;"),
             "CONTRIBUTING.md",
                     new Context(
                             "package dev.grapevine.proto.metrics; import dev.grapevine.proto.Meters.Counter;",
                             "static MetricSection SECTION;"));
+
+    private static final Context KEY_DECLARATION =
+            new Context("package dev.grapevine.base.settings;", "static Section SECTION;");
 
     private final String imports = ApiType.all().stream()
             .map(ApiType::type)
@@ -140,7 +142,9 @@ class JavaExamplesTest {
             return imports + "interface " + name + " extends BlockLedger {"
                     + SIGNATURE.matcher(code).replaceAll("@Override $0") + "}";
         }
-        Context context = CONTEXTS.getOrDefault(page.getFileName().toString(), new Context("", ""));
+        Context context = code.contains("static final Key<")
+                ? KEY_DECLARATION
+                : CONTEXTS.getOrDefault(page.getFileName().toString(), new Context("", ""));
         String members = MEMBERS.matcher(code).lookingAt() ? code : "void run() throws Exception {" + code + "}";
         return context.header() + imports + "abstract class " + name + " extends Given" + name + " {" + context.fields()
                 + members + "}" + GIVEN.replace("Given", "Given" + name);
