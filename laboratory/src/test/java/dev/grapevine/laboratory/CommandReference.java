@@ -142,10 +142,11 @@ enum CommandReference {
                 .formatted(commands.contains(top) ? link(name, top) : '`' + name + '`', summary(top), subcommands);
     }
 
-    /** The line that the list of commands in the help has. */
+    /** The first sentence of the command's help. */
     private static String summary(CommandSpec command) {
         String[] header = command.usageMessage().header();
-        return header.length > 0 ? header[0] : command.usageMessage().description()[0];
+        String line = header.length > 0 ? header[0] : command.usageMessage().description()[0];
+        return line.split("(?<=\\.) ", 2)[0];
     }
 
     private static String link(String text, CommandSpec command) {
