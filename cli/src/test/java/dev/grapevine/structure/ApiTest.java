@@ -39,7 +39,7 @@ class ApiTest {
 
     /** These pages show Grapevine's internals, or the libraries of Fabric. */
     private static final Set<String> OTHER_PAGES =
-            Set.of("architecture.md", "fabric-protocol.md", "protocol.md", "applications.md", "tutorial.md");
+            Set.of("architecture.md", "protocol.md", "applications.md", "tutorial.md");
 
     /** The manual's examples also call these libraries and generated messages. */
     private static final List<Class<?>> OTHER_TYPES = List.of(

@@ -84,7 +84,7 @@ class DocumentsTest {
 
     @Test
     void everyPageAndSectionThatTheSourcesCiteExists() {
-        List<String> sections = matches(SECTION, read(TOP.resolve("docs/internals/fabric-protocol.md")));
+        List<String> sections = matches(SECTION, read(TOP.resolve("proto/fabric-protocol.md")));
 
         assertThat(SourceTree.javaFiles()).allSatisfy(source -> {
             String text = read(source);
@@ -138,6 +138,7 @@ class DocumentsTest {
                                         "laboratory/commands.md",
                                         "laboratory/simulation/README.md",
                                         "config/README.md",
+                                        "proto/fabric-protocol.md",
                                         "crypto/README.md",
                                         "peer-node/ledger/README.md",
                                         "peer-node/transactions/README.md",
