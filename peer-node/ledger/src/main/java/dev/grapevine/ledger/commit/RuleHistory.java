@@ -130,6 +130,10 @@ public final class RuleHistory {
 
     /** Takes the rules of the blocks from a height on from the ledger that this one is about to replace. */
     public void continueWith(RuleHistory replaced, long height) throws IOException {
+        // A restore that is repeated after a power cut replaces its own result.
+        if (spans.equals(replaced.spans)) {
+            return;
+        }
         Long first = replaced.spans.floorKey(height);
         for (var span : replaced.spans.tailMap(first == null ? height : first).entrySet()) {
             apply(span.getValue(), Math.max(height, span.getKey()));

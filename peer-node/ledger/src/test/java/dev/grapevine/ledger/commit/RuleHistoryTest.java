@@ -78,6 +78,17 @@ class RuleHistoryTest {
                 .with(named(releases));
     }
 
+    @Test
+    void staysAsItIsWhenItReplacesALedgerWithTheSameRules() throws IOException {
+        Path database = Files.createDirectories(root.resolve("other")).resolve("chain");
+        RuleHistory history = RuleHistory.of(database);
+        history.apply(Optional.empty(), 0);
+
+        history.continueWith(RuleHistory.of(database), 8);
+
+        assertThat(RuleHistory.of(database).at(3)).isEmpty();
+    }
+
     /** Restarts the ledger with these entries of the key, and lets it validate up to a height. */
     private void run(int height, String... releases) throws IOException {
         stop();
