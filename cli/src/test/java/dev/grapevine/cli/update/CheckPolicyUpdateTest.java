@@ -133,6 +133,10 @@ class CheckPolicyUpdateTest extends CheckedChannel {
                 "no known member is",
                 ORG1.edits(ConfigEdits.policy("Admins", SignaturePolicy.outOf(1, List.of(unit)))));
         assertUncertain("more signers of one organisation than are known", twoAdmins);
+        MSPPrincipal ofOrderers = SignaturePolicy.role(ORDERERS.mspId(), MSPRoleType.MEMBER);
+        assertUncertain(
+                "more signers",
+                ORG1.edits(ConfigEdits.policy("Admins", SignaturePolicy.outOf(2, List.of(ofOrderers, ofOrderers)))));
         name(ORG1, ORG1.admin());
         name(ORG1, ORG1.material().authority().issueIdentity("Admin2", NodeRole.ADMIN));
         assertOk(twoAdmins);

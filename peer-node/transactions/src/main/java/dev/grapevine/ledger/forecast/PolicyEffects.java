@@ -39,7 +39,9 @@ record PolicyEffects(Roster roster, KnownChannel channel, Outlook outlook) {
         checkModPolicies(before, after);
         Sets.difference(after.shortOfSigners(), before.shortOfSigners())
                 .forEach(path -> outlook.doubt(
-                        "the policy " + path, "it needs more signers of one organisation than are known", NAME_THEM));
+                        "the policy " + path,
+                        "it needs more signers of one organisation than are known, and no node signs an update",
+                        NAME_THEM));
         checkPolicies(ConfigTree.of(roster.before()), ConfigTree.of(roster.after()));
         return chaincodes;
     }

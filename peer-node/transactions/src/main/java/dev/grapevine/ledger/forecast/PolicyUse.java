@@ -160,9 +160,13 @@ record PolicyUse(Roster roster, ChannelConfig config) {
         List<Signer> all = Stream.<Signer>concat(roster.members().stream(), roster.standIns(config).stream())
                 .toList();
         List<Signer> peers = all.stream().filter(roster::isPeer).toList();
+        // Nobody signs an update with the key of a peer or an orderer.
+        List<Signer> people = new ArrayList<>(all);
+        people.removeAll(peers);
+        people.removeAll(roster.orderers(config));
         Set<String> found = new TreeSet<>();
         guarded().keySet().stream()
-                .filter(path -> isShort(roster.ofAnybody(config), all, path))
+                .filter(path -> isShort(roster.ofAnybody(config), people, path))
                 .forEach(found::add);
         endorsementPolicies().keySet().stream()
                 .filter(path -> isShort(roster.ofPeers(config), peers, path))
