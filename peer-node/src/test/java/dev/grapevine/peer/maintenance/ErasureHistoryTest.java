@@ -55,7 +55,9 @@ class ErasureHistoryTest {
     /** The first seeds include a rejoin after a takeover, and a restore onto other blocks. */
     static LongStream seeds() {
         long first = Long.getLong("seed", 15);
-        return LongStream.range(first, first + Long.getLong("seeds", 4));
+        LongStream chosen = LongStream.range(first, first + Long.getLong("seeds", 4));
+        // Seed 161 repairs a ledger whose blocks two rollbacks have removed, and whose first copies are gone.
+        return System.getProperty("seeds") == null ? LongStream.concat(chosen, LongStream.of(161)) : chosen;
     }
 
     @ParameterizedTest

@@ -45,6 +45,11 @@ final class ChainRepair {
     private Optional<ChannelConfig> newest = Optional.empty();
     private long fetched;
 
+    /** {@link #leadsToNewBlock} has this answer for the blocks below {@link #searchEnd}. */
+    private boolean hasFoundNewBlock;
+
+    private long searchEnd;
+
     /** Continues a store that is empty, or has the content of a snapshot, a backup or {@link ArchivedChain#index}. */
     ChainRepair(
             ChannelId channel,
@@ -148,9 +153,9 @@ final class ChainRepair {
     private Block next(long number) throws IOException {
         Predicate<Block> follows = block -> block.getHeader().getPreviousHash().equals(lastHash);
         Salvage.Copies copies = salvage.copies(number, follows);
-        Optional<Block> intact = copies.fitting().filter(block -> isCurrent(block, copies));
-        if (intact.isPresent()) {
-            return intact.get();
+        Block intact = copies.fitting().orElse(null);
+        if (intact != null && (isCurrent(intact, copies) || leadsToNewBlock(intact))) {
+            return intact;
         }
         List<ByteString> known = new ArrayList<>(salvage.hashes(number));
         salvage.copies(number + 1, any -> true)
@@ -191,6 +196,31 @@ final class ChainRepair {
         return (!removed.contains(hash) || Collections.frequency(copies.hashes(), hash) > 1)
                 && salvage.hashes(number).stream()
                         .allMatch(indexed -> copies.hashes().contains(indexed) || removed.contains(indexed));
+    }
+
+    /**
+     * Whether the chain leads from a block to one that no rollback has removed. That shows that it was stored again, even if a compaction has
+     * deleted its first copy. One search serves all blocks that it passes.
+     */
+    private boolean leadsToNewBlock(Block block) throws IOException {
+        BlockHeader header = block.getHeader();
+        if (header.getNumber() >= searchEnd) {
+            hasFoundNewBlock = false;
+            while (!hasFoundNewBlock) {
+                ByteString parent = BlockHash.ofHeader(header);
+                searchEnd = header.getNumber() + 1;
+                Salvage.Copies copies = salvage.copies(
+                        searchEnd, child -> child.getHeader().getPreviousHash().equals(parent));
+                Block child = copies.fitting().orElse(null);
+                if (child == null) {
+                    break;
+                }
+                header = child.getHeader();
+                hasFoundNewBlock =
+                        isCurrent(child, copies) && !salvage.removed(searchEnd).contains(BlockHash.ofHeader(header));
+            }
+        }
+        return hasFoundNewBlock;
     }
 
     private void append(Block block) {
