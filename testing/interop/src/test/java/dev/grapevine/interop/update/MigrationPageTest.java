@@ -47,6 +47,19 @@ class MigrationPageTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final List<String> ORDERERS = List.of("orderer", "orderer1", "orderer2", "orderer3");
 
+    /** Each peer pulls for itself, as in Fabric's sample configuration. */
+    private static final Map<String, String> PULLING = Map.of(
+            "CORE_PEER_GOSSIP_USELEADERELECTION",
+            "false",
+            "CORE_PEER_GOSSIP_ORGLEADER",
+            "true",
+            "CORE_PEER_GOSSIP_STATE_ENABLED",
+            "false",
+            "CORE_PEER_DELIVERYCLIENT_BLOCKGOSSIPENABLED",
+            "false",
+            "CORE_PEER_DELIVERYCLIENT_POLICY",
+            "cluster");
+
     private final AtomicInteger taken = new AtomicInteger();
     private FabricNetwork network;
     private PageShell shell;
@@ -60,7 +73,8 @@ class MigrationPageTest {
                         FabricNetwork.start("migration", Map.of("LAB_ORDERING", "raft3", "LAB_GOSSIP", "false"));
                 ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor()) {
             network = started;
-            List<LabPeer> peers = Stream.<LabPeer>concat(network.goPeers().stream(), Stream.of(network.joinGrapevine()))
+            List<LabPeer> peers = Stream.<LabPeer>concat(
+                            network.goPeers().stream(), Stream.of(network.joinGrapevine(PULLING)))
                     .toList();
             Iterator<String> blocks = PageShell.migration();
             setUpShell(blocks.next());
