@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.console.CommandFailure;
 import dev.grapevine.cli.console.Json;
+import dev.grapevine.cli.console.ReleaseOption;
 import dev.grapevine.cli.console.ValueText;
 import dev.grapevine.crypto.release.FabricRelease;
 import dev.grapevine.crypto.sign.SignatureProvider;

@@ -1,6 +1,5 @@
-package dev.grapevine.cli.ledger;
+package dev.grapevine.cli.console;
 
-import dev.grapevine.cli.console.WrongUsage;
 import dev.grapevine.crypto.release.FabricReleases;
 import java.util.ArrayList;
 import java.util.List;
