@@ -19,15 +19,15 @@ record ConfigTree(
 
     static ConfigTree of(ConfigGroup root) {
         ConfigTree tree = new ConfigTree(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-        tree.add("/Channel", root);
+        tree.include("/Channel", root);
         return tree;
     }
 
-    private void add(String path, ConfigGroup group) {
+    private void include(String path, ConfigGroup group) {
         groups.put(path, group);
         group.getValuesMap().forEach((name, value) -> values.put(path + "/" + name, value));
         group.getPoliciesMap().forEach((name, policy) -> policies.put(path + "/" + name, policy));
-        group.getGroupsMap().forEach((name, below) -> add(path + "/" + name, below));
+        group.getGroupsMap().forEach((name, below) -> include(path + "/" + name, below));
     }
 
     int size() {
