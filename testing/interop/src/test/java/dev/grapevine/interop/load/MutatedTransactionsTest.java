@@ -13,6 +13,7 @@ import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -52,8 +53,12 @@ class MutatedTransactionsTest {
             network.peer0OfOrg2().stop();
             try (HandmadeOrderer orderer = HandmadeOrderer.start(network, 17050);
                     CouchDb couchDb = COUCHDB ? new CouchDb(network.folder()) : null) {
-                Map<String, String> settings = COUCHDB ? couchDb.variables() : Map.of();
+                Map<String, String> settings = new HashMap<>();
                 if (COUCHDB) {
+                    settings.putAll(couchDb.variables());
+                    // A Go peer's commit hash depends on what its state cache happens to hold, which no other peer can
+                    // know.
+                    settings.put("CORE_LEDGER_STATE_COUCHDBCONFIG_CACHESIZE", "0");
                     network.peer0().wipe();
                     network.peer0().start(settings);
                 }
