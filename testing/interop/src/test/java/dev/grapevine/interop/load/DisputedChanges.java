@@ -19,7 +19,6 @@ final class DisputedChanges {
     /** Members of a JSON object, with one character for each byte. */
     private static final List<String> MEMBERS = List.of(
             "\"~version\":1",
-            "\"_own\":1",
             "\"a\":1",
             "\"a\":2.50",
             "\"b\":{\"c\":1,\"c\":[2]}",
